@@ -57,7 +57,7 @@ def change_line(
 
     `levels` are those of the `quantity` at these values, and `others` has the value of each other factor by its label.
     """
-    start, end = values
+    start, end = _with_one_unit(*values)
     before, after = levels
     listed_others = "; ".join(f"{label}: {value}" for label, value in (others or {}).items())
     return _pattern_for(difference).line(
@@ -70,6 +70,13 @@ def change_line(
         after=numbers.with_unit(after),
         level=numbers.with_unit(before),
     )
+
+
+def _with_one_unit(start: str, end: str) -> tuple[str, str]:
+    """Return two values, of which only the second has a unit that they share: "6" and "72 hours"."""
+    number, _, unit = start.partition(" ")
+    shares_unit = number[-1:].isdigit() and unit == end.partition(" ")[2]
+    return (number if shares_unit else start), end
 
 
 def _pattern_for(difference: Difference) -> Pattern:

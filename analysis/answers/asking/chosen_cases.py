@@ -28,11 +28,13 @@ def with_cases(experiment: Experiment, where: Mapping[str, Any] | None) -> Exper
     varied_levels: dict[int, list[int]] = {}
     scope_phrases = []
     clauses = []
+    given = list(experiment.given)
     for index, factor in enumerate(factors):
         levels = sorted({place[index] for place in cells})
         if len(levels) > 1:
             varied_levels[index] = levels
         elif levels:
+            given.append(f"{factor.heading}: {factor.name(levels[0])}")
             phrase = factor.condition(levels[0])
             if phrase.startswith("if "):
                 clauses.append(phrase.removeprefix("if "))
@@ -43,6 +45,7 @@ def with_cases(experiment: Experiment, where: Mapping[str, Any] | None) -> Exper
         layout=_restricted_layout(experiment.layout, cells, varied_levels),
         scope=" ".join(scope_phrases),
         settings=with_clauses(experiment.settings, clauses),
+        given=given,
         condition=experiment.condition if last_factor in varied_levels else "",
     )
 

@@ -40,6 +40,8 @@ class Experiment(NamedTuple):
         The cases to which the layout is restricted, as a phrase: "at 50% reliability".
     quantities
         The names of all quantities of an answer that has several.
+    given
+        What the question fixes or changes besides the study's settings, each as "label: value".
     """
 
     facts: StudyNotes
@@ -54,6 +56,7 @@ class Experiment(NamedTuple):
     same_days_for: Collection[str] = ()
     scope: str = ""
     quantities: Sequence[str] = ()
+    given: Sequence[str] = ()
 
     @classmethod
     def of(cls, facts: StudyNotes) -> Experiment:

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from analysis.answers.asking.old_values import old_value_name
 from analysis.answers.exports.tidy import factors as tidy_columns
 from analysis.answers.study_facts import StudyFacts, TableLine
 from analysis.answers.without_effect import unused_change, unused_factors
@@ -20,7 +21,8 @@ from analysis.wording.case_phrases import (
     change_phrases,
     setting_phrases,
 )
-from analysis.wording.setting_words import axis_label, describe_settings, is_share, value_words
+from analysis.wording.setting_words import axis_label, describe_settings, is_share, value_name, value_words
+from environment.support.formatting import counted, who
 from experiments.settings.labels import label_of
 
 CURRENT_PLAN = "under the current plan"
@@ -78,6 +80,7 @@ def _single_factor_layout(
     case = replace(
         Factor.of_cases("case", labels, phrases),
         head=", ".join(heads),
+        names=[_ranked_name(facts, point) for point in points] if is_ranking else (),
         has_reference=is_ranking,
         why_unused=" ".join(reasons) if all(reasons) else "",
         points=points,
@@ -89,6 +92,14 @@ def _single_factor_layout(
     }
     # `with_factors` passes the labels on to the cells.
     return Layout([case], cells_by_place, heads).with_factors([case])
+
+
+def _ranked_name(facts: StudyFacts, point: int) -> str:
+    """Return a case of a ranking. The labels of a ranking of losses name what is left out."""
+    label = facts.title(TableLine(label="", point=point))
+    if facts.study.figure.ranking != "losses" or not set(facts.table.parameters) <= set(facts.study.named):
+        return label
+    return "unchanged" if point == RANKING_REFERENCE else f"without {who(label)}"
 
 
 def what_if_layout(
@@ -114,6 +125,7 @@ def what_if_layout(
         if unchanged.reminder in (WITHOUT_CHANGE, WITHOUT_CHANGES) and facts.only_subject == "the plan":
             unchanged = CasePhrases(CURRENT_PLAN, CURRENT_PLAN)
         change = _with_phrases(facts, change, [unchanged, changed])
+        change = _with_old_and_new(facts, change, settings, old_values)
         change = replace(change, reported=None if settings.keys() & facts.study.settings.keys() else 0)
     cells = {}
     for place, cell in before.cells.items():
@@ -126,6 +138,19 @@ def what_if_layout(
             labels = [*cell.labels, change.labels[level]]
             cells[*place, level] = DesignCell(table, point, columns, labels, order=(*cell.order, level))
     return Layout([*factors, change], cells, [*before.heads, change.head])
+
+
+def _with_old_and_new(
+    facts: StudyFacts, change: Factor, settings: Mapping[str, Any], old_values: Mapping[str, Any]
+) -> Factor:
+    """Return the factor of a single change as the setting that it changes, with the old and the new value."""
+    if len(settings) != 1:
+        return replace(
+            change, noun=counted(len(settings), "setting"), names=["the old values", "the new values"]
+        )
+    [(key, value)] = settings.items()
+    names = [old_value_name(key, old_values), value_name(key, value)]
+    return replace(change, noun=facts.factor_noun(key), names=names)
 
 
 def _change_factor(
@@ -193,7 +218,9 @@ def _factor(facts: StudyFacts, key: str) -> Factor:
     else:
         phrases = [f"for “{label}”" for label in labels]
     noun = facts.factor_noun(key)
-    if facts.is_label(key):  # a user's own name may be a plural, or need an article
+    if key == "case":
+        noun = "the case"
+    elif facts.is_label(key):  # a user's own name may be a plural, or need an article
         noun = f"“{noun}”"
     factor = Factor(
         key=key, values=values, noun=noun, phrases=phrases, head=facts.parameter_name(key), labels=labels
@@ -230,6 +257,7 @@ def _worded_factor(facts: StudyFacts, plain: Factor, is_only_factor: bool) -> Fa
         axis="" if has_clauses else plain.axis,
         reported=reported,
         has_clauses=has_clauses,
+        names=[value_name(key, value) for value in values] if has_clauses else (),
     )
     swept = [facts.told_apart(key, value) for value in values]
     cases = zip(swept, factor.phrases, labels, strict=True)

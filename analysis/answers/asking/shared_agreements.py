@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -76,6 +77,20 @@ class SharedAgreements:
             wanted=[(pair.factor, pair.within)],
         )
 
+    @classmethod
+    def behind(cls, factorial: Factorial, effect: Effect) -> SharedAgreements | None:
+        """Return those of an effect on a mean over agreements, if its cases have different agreements; otherwise None.
+
+        Of an average effect, they are those of the pair of design points whose difference is nearest to it.
+        """
+        if not _is_mean_over_agreements(factorial):
+            return None
+        values = factorial.known
+        pairs = zip(effect.points[effect.start], effect.points[effect.end], strict=True)
+        start, end = min(pairs, key=lambda pair: abs(values[pair[1]] - values[pair[0]] - effect.change.value))
+        shared = cls(factorial.layout, PointPair(effect.factor, start, end))
+        return None if shared.are_all else shared
+
     @property
     def words(self) -> str:
         """These talks as a noun phrase."""
@@ -105,3 +120,20 @@ class SharedAgreements:
     def with_other_terms(self) -> int:
         """The number of talks whose agreements differ on any issue."""
         return self.count_changed(*(column for column in ISSUES if column in self._runs[0]))
+
+
+def _is_mean_over_agreements(factorial: Factorial) -> bool:
+    measure = factorial.measure
+    is_level = not (measure.selection.baseline or measure.selection.arm)
+    return measure.quantity.selected_by == AGREED and is_level
+
+
+def shared_rows(factorial: Factorial) -> Iterator[NumberRow]:
+    """Yield each change in a mean over agreements between two design points, in the talks that agree at both."""
+    if not _is_mean_over_agreements(factorial):
+        return
+    for effect in factorial.from_references(by_case=True):
+        if not factorial.is_averaged(effect):
+            [start], [end] = effect.points[effect.start], effect.points[effect.end]
+            shared = SharedAgreements(factorial.layout, PointPair(effect.factor, start, end))
+            yield shared.change_row(factorial, effect.comparisons)

@@ -45,9 +45,7 @@ class NumberRow(NamedTuple):
     def change(cls, case: Mapping[str, Any], measure: Measure, estimate: Estimate, start: str) -> NumberRow:
         """Return the row of a quantity's paired change from the case `start`."""
         unit = POINTS if measure.unit == PERCENT else cls.level(case, measure, estimate).unit
-        shown = estimate.monte_carlo
-        if measure.has_ranges:
-            shown = replace(shown, p05=estimate.p05, p95=estimate.p95)
+        shown = replace(estimate.monte_carlo, p05=estimate.p05, p95=estimate.p95)
         return cls(
             case=case,
             quantity=f"change in {measure.noun}",

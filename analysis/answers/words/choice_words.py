@@ -67,7 +67,7 @@ class ChoiceWords(LevelWords):
         is_start = is_from_plan or len(remedy.levels) > len(factor.levels)
         is_named = self._is_adverse(setback) if factor.axis else label_of(factor.key).setback
         places = (_place(effect, level, remedy.reported or 0) for level in (setback.start, setback.end))
-        unremedied = self._between(setback, *places)
+        unremedied = self.between(setback, *places)
         is_harm = (
             effect.is_change and unremedied.change.is_clear and self._direction * unremedied.change.value < 0
         )
@@ -85,7 +85,7 @@ class ChoiceWords(LevelWords):
 
     def _recovery(self, setback: Effect, origin: Place, harmed: Place, remedied: Place) -> str:
         """Return how far a remedy makes up for a setback from the `origin`, as a verb."""
-        shortfall = self._between(setback, origin, remedied)
+        shortfall = self.between(setback, origin, remedied)
         old, new, recovered = map(self._score, (origin, harmed, remedied))
         fraction = (recovered - new) / (old - new)
         worst_end = min(self._direction * shortfall.change.low, self._direction * shortfall.change.high)
@@ -160,7 +160,7 @@ class ChoiceWords(LevelWords):
             return [claim, f"{figure} in every combination"]
         if not minor.is_change:
             claim = f"{topic(factor)} matters, but {topic(other)} makes {no_difference(minor)}"
-        elif not self._between(major, smaller, larger).is_change:
+        elif not self.between(major, smaller, larger).is_change:
             claim = f"both {topic(factor)} and {topic(other)} matter, and neither clearly matters more"
         else:
             claim = f"{topic(factor)} matters more than {topic(other)}"

@@ -1,0 +1,157 @@
+"""Choose the rows of an exhibit's table, and estimate the difference of each from one reference row."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from functools import cached_property
+from typing import Any, NamedTuple
+
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.exports.number_rows import NumberRow
+from analysis.effects.factorial import Effect, Factorial, Place
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.reported import NOTHING, Estimate
+from analysis.estimation.verdicts import Difference
+
+
+class TableCase(NamedTuple):
+    """A design point or, if it has an `arm`, one of its baselines."""
+
+    place: Place
+    arm: str = ""
+
+    def level(self, factorial: Factorial) -> Estimate:
+        """Return a quantity in this case."""
+        return (factorial.selecting(arm=self.arm) if self.arm else factorial).estimate(self.place)
+
+
+class CaseTable:
+    """The cases in which a quantity is shown. The design decides the reference row, and never the results.
+
+    Without factors, the reference is the baseline that is asked for, or else the nearest.
+    """
+
+    def __init__(self, experiment: Experiment, factorial: Factorial, baseline: str = "") -> None:
+        self._facts = experiment.facts
+        self._factors = factorial.layout.factors
+        self._asked_baseline = baseline
+        self.factorial = factorial
+        self.points = [TableCase(place) for place in factorial.layout.cells]
+
+    @cached_property
+    def start(self) -> Place:
+        """The first design point. A scale that ends at the plan as reported starts there instead."""
+        levels = []
+        for factor in self._factors:
+            ends_as_reported = factor.axis and factor.reported == factor.levels[-1]
+            levels.append(factor.levels[-1] if ends_as_reported else 0)
+        known = self.factorial.known
+        return tuple(levels) if tuple(levels) in known else next(iter(known))
+
+    def arms_at(self, place: Place) -> list[str]:
+        """Return the baselines with which a design point can be compared, the nearest first."""
+        if self._asked_baseline:
+            return [self._asked_baseline]
+        arms = [arm for arm, levels in self.factorial.baselines.items() if levels[place].is_known]
+        if MONITORING_ONLY in arms and not self._has_partners(place):
+            return [arm for arm in arms if arm != UKRAINE_ALONE]
+        return arms
+
+    def _has_partners(self, place: Place) -> bool:
+        cell = self.factorial.layout.cells[place]
+        return cell.table is not self._facts.table or self._facts.has_contribution(cell.point)
+
+    @cached_property
+    def baselines(self) -> list[TableCase]:
+        """The baselines of the `start`."""
+        return [TableCase(self.start, arm) for arm in self.arms_at(self.start)]
+
+    @cached_property
+    def reference(self) -> TableCase:
+        """The case from which all differences are measured."""
+        if len(self.factorial.known) == 1 and self.baselines:
+            return self.baselines[0]
+        return TableCase(self.start)
+
+    def label(self, case: TableCase) -> str:
+        """Return the name of a case. A baseline names its design point if it is not the same at all of them."""
+        if case.arm:
+            levels = self.factorial.selecting(arm=case.arm).known.values()
+            return f"{case.arm} ({self.label(TableCase(case.place))})" if len(set(levels)) > 1 else case.arm
+        if not self._factors:
+            return self.factorial.measure.selection.arm or self.subject(case.place).strip("“”")
+        return ", ".join(factor.name(level) for factor, level in zip(self._factors, case.place, strict=True))
+
+    def subject(self, place: Place) -> str:
+        """Return the framework of a design point."""
+        return self._facts.only_subject or self._facts.subject(self._unchanged_point(place))
+
+    def _unchanged_point(self, place: Place) -> int:
+        """Return the number of a design point in the study. A what-if has one changed point for each change."""
+        cell = self.factorial.layout.cells[place]
+        return cell.point if cell.table is self._facts.table else cell.point // len(self._facts.changes)
+
+    def difference(self, case: TableCase) -> Difference | None:
+        """Return the paired difference of a case from the `reference`; None for that itself."""
+        reference, factorial = self.reference, self.factorial
+        if case == reference:
+            return None
+        if case.place not in factorial.known:
+            return Difference(NOTHING)
+        if reference.arm:
+            return self.over_baseline(case, reference.arm)
+        if case.arm:
+            gain = self.over_baseline(TableCase(case.place), case.arm)
+            return gain._replace(estimate=gain.estimate.times(-1))
+        change = factorial.simultaneous([case.place], [self.start], self.comparisons(case.place))
+        return Difference(change, factorial.small_amount([self.start]))
+
+    def over_baseline(self, case: TableCase, arm: str) -> Difference:
+        """Return a case minus a baseline at the same design point."""
+        gain = self.factorial.selecting(arm=case.arm or self.factorial.measure.selection.arm, baseline=arm)
+        return Difference(gain.estimate(case.place), gain.small_amount([case.place]))
+
+    def comparisons(self, place: Place) -> int:
+        """Return the number of comparisons for which the difference of a design point from the `start` is widened.
+
+        If only one factor differs, it is that of the factor's effect, so that the comparison has one verdict.
+        """
+        changed = [index for index, level in enumerate(place) if level != self.start[index]]
+        if len(changed) == 1 and changed[0] in self._effects_at_start:
+            return self._effects_at_start[changed[0]].comparisons
+        return len(self.points) - 1
+
+    @cached_property
+    def _effects_at_start(self) -> dict[int, Effect]:
+        """The effect of each factor while all others are at the `start`."""
+        effects = {}
+        for effect in self.factorial.effects:
+            for case in self.factorial.split(effect, by_case=True):
+                if all(self.start[index] == level for index, level in case.within.items()):
+                    effects[case.factor] = case
+        return effects
+
+    def numbers(self) -> Iterator[NumberRow]:
+        """Yield those differences for ``answer.csv`` that are no change from the reference of a single factor."""
+        factorial, reference = self.factorial, self.reference
+        heads = ", ".join(factor.head for factor in self._factors)
+        labels = ", ".join(
+            factor.labels[level] for factor, level in zip(self._factors, self.start, strict=True)
+        )
+        start = reference.arm or f"{heads}: {labels}"
+        points = [TableCase(place) for place in factorial.layout.exported_cells if not self._is_listed(place)]
+        for case in (*points, *self.baselines):
+            if difference := self.difference(case):
+                yield NumberRow.change(self._columns(case), factorial.measure, difference.estimate, start)
+
+    def _is_listed(self, place: Place) -> bool:
+        """Return whether `change_rows` has the difference of a design point from the reference."""
+        if self.reference.arm:
+            return True
+        changed = [index for index, level in enumerate(place) if level != self.start[index]]
+        if len(changed) != 1 or changed[0] not in self._effects_at_start:
+            return False
+        return self.factorial.reference(changed[0]) == self.start[changed[0]]
+
+    def _columns(self, case: TableCase) -> Mapping[str, Any]:
+        return {"framework": case.arm} if case.arm else self.factorial.layout.cells[case.place].columns

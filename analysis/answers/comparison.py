@@ -1,0 +1,363 @@
+"""Build the exhibit of one quantity over any design: choose the comparisons to state, and lay out the cases."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from functools import cached_property
+from itertools import chain
+
+from analysis.answers.advice import advice_notes
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.asking.shared_agreements import SharedAgreements
+from analysis.answers.case_table import CaseTable, TableCase
+from analysis.answers.exhibit import Exhibit
+from analysis.answers.exhibit_notes import exhibit_of
+from analysis.answers.exhibit_table import Bracket, Column, ExhibitTable, Row
+from analysis.answers.other_outcomes import CasePair, OtherOutcomes, has_other_outcomes, largest_movements
+from analysis.answers.patterns import AVERAGED, Pattern, change_line
+from analysis.answers.stated_effects import MOST_LINES, stated_effects
+from analysis.effects.factorial import Effect, Factorial, Place, evenly_chosen
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.quantity_names import PROCEDURES
+from analysis.estimation.verdicts import Difference
+from analysis.wording.notes import COST_NOTE, Note, Rank
+from analysis.wording.number_format import NumberFormat
+from analysis.wording.phrases import capital
+from environment.support.formatting import MISSING, listed
+
+MOST_ROWS = 40
+"""The most design points in a table. A note says how to get the others."""
+RESPONSE = "the response"
+"""The setting whose values are a baseline and a framework."""
+RATES = "Rates count only while a cease-fire lasts."
+
+
+class Comparison:
+    """The parts of the exhibit about a quantity that has a value in at least one case.
+
+    A difference from a baseline is shown as its two levels if nothing is varied. A percentage of a poorly known
+    baseline is shown in the quantity's own units.
+    """
+
+    def __init__(self, experiment: Experiment, asked: Factorial) -> None:
+        self._experiment = experiment
+        self._facts = experiment.facts
+        self._factors = asked.layout.factors
+        self.asked = asked
+        factorial = asked.in_own_units
+        baseline = ""
+        if not (self._factors or factorial.measure.is_relative):
+            baseline = factorial.measure.selection.baseline
+        self.factorial = factorial.selecting(baseline="") if baseline else factorial
+        self._measure = self.factorial.measure
+        self.cases = CaseTable(experiment, self.factorial, baseline)
+
+    @cached_property
+    def effects(self) -> list[Effect]:
+        """The comparisons that the result states, the leading one first."""
+        return stated_effects(self.factorial)
+
+    @cached_property
+    def leading_difference(self) -> Difference | None:
+        """The difference that the first line judges; None if it gives only a level."""
+        if self._shared_effect:
+            return self._shared_effect.difference
+        if self.effects:
+            return self.effects[0].difference
+        return self.cases.difference(TableCase(self.cases.start))
+
+    @cached_property
+    def numbers(self) -> NumberFormat:
+        """The format of the levels, which tells apart any two that the result calls different."""
+        apart = [effect.levels for effect in self.effects if effect.is_change]
+        for effect in self.effects:
+            if effect.turn is not None:
+                apart += [(effect.means[effect.turn], level) for level in effect.levels]
+        start, reference = self.cases.start, self.cases.reference
+        if reference.arm and self.cases.over_baseline(TableCase(start), reference.arm).is_change:
+            apart.append((reference.level(self.factorial).value, self.factorial.known[start]))
+        return NumberFormat.of(self._measure.unit, self.factorial.known.values(), apart)
+
+    @property
+    def finding(self) -> str:
+        """The first line of the result, which is also the title of the chart."""
+        return self._change_lines[0]
+
+    @property
+    def results(self) -> list[str]:
+        """The lines of the result."""
+        lines = [*self._change_lines, " ".join(self._level_sentences())]
+        return [line for line in lines if line][:MOST_LINES]
+
+    @cached_property
+    def _change_lines(self) -> list[str]:
+        if self.cases.reference.arm:
+            return [self.response_line(self.cases.start, self.numbers)]
+        if not self.effects:
+            return [self._level_line()]
+        lines = [self._effect_line(effect, self.numbers) for effect in self.effects]
+        if self._shared and (effect := self._shared_effect):
+            numbers = self.numbers.telling_apart([effect.levels] if effect.is_change else [])
+            talks = {"talks": f"the {self._shared.count:,} that agree in both cases"}
+            return [self._effect_line(effect, numbers, talks), *lines]
+        return lines
+
+    def _effect_line(
+        self, effect: Effect, numbers: NumberFormat, further: Mapping[str, str] | None = None
+    ) -> str:
+        factor = self._factors[effect.factor]
+        return change_line(
+            setting=factor.noun,
+            values=(factor.quoted_name(effect.start), factor.quoted_name(effect.end)),
+            quantity=self._measure.noun,
+            levels=effect.levels,
+            difference=effect.difference,
+            numbers=numbers,
+            others={**self._other_factors(effect), **(further or {})},
+        )
+
+    def _other_factors(self, effect: Effect) -> dict[str, str]:
+        """Return the value of each other factor in an effect, by its label."""
+        return {
+            factor.heading: factor.name(effect.within[index]) if index in effect.within else AVERAGED
+            for index, factor in enumerate(self._factors)
+            if index != effect.factor
+        }
+
+    def _values_at(self, place: Place) -> dict[str, str]:
+        """Return the value of each factor but the framework at a design point, by its label."""
+        pairs = zip(self._factors, place, strict=True)
+        return {factor.heading: factor.name(level) for factor, level in pairs if factor.key != "framework"}
+
+    def response_line(self, place: Place, numbers: NumberFormat) -> str:
+        """Return the line on the change from the nearest baseline to the framework, at one design point."""
+        arm = self.cases.arms_at(place)[0]
+        return change_line(
+            setting=RESPONSE,
+            values=(arm, self._measure.selection.arm or self.cases.subject(place)),
+            quantity=self.factorial.selecting(arm="").measure.noun,
+            levels=(TableCase(place, arm).level(self.factorial).value, self.factorial.known[place]),
+            difference=self.cases.over_baseline(TableCase(place), arm),
+            numbers=numbers,
+            others=self._values_at(place),
+        )
+
+    def _level_line(self) -> str:
+        """Return the line on the first case, for a design in which nothing can be compared."""
+        place = self.cases.start
+        values = "; ".join(f"{label}: {value}" for label, value in self._values_at(place).items())
+        subject = self._measure.selection.arm or self.cases.subject(place)
+        return Pattern.LEVEL.line(
+            case=f"{subject} ({values})" if values else subject,
+            quantity=self.factorial.selecting(arm="").measure.noun,
+            level=self.numbers.with_unit(self.factorial.known[place]),
+        )
+
+    def _level_sentences(self) -> list[str]:
+        """Return the sentences on the assumed value, on a peak or dip, and on the nearest baseline."""
+        sentences = []
+        level = self.numbers.with_unit
+        if len(self.effects) == 1:
+            [effect] = self.effects
+            factor = self._factors[effect.factor]
+            inner_levels = effect.means.keys() - {effect.start, effect.end}
+            if factor.axis and factor.reported is not None and factor.reported in inner_levels:
+                assumed = level(effect.means[factor.reported])
+                sentences.append(Pattern.ASSUMED.line(value=factor.name(factor.reported), level=assumed))
+            if effect.turn is not None:
+                extreme = effect.means[effect.turn]
+                pattern = Pattern.PEAKS if extreme > effect.means[effect.start] else Pattern.DIPS
+                sentences.append(pattern.line(value=factor.name(effect.turn), level=level(extreme)))
+        if self._is_baseline_worth_stating:
+            [baseline, *_] = self.factorial.selecting(arm=self._nearest_arm).known.values()
+            sentences.append(Pattern.BASELINE.line(case=self._nearest_arm, level=level(baseline)))
+        return sentences
+
+    @property
+    def _nearest_arm(self) -> str:
+        return MONITORING_ONLY if self._facts.study.kind == "talks" else UKRAINE_ALONE
+
+    @property
+    def _is_baseline_worth_stating(self) -> bool:
+        """Whether the nearest baseline has one level for all cases, which means the same as theirs."""
+        arm, quantity = self._nearest_arm, self._measure.quantity
+        if self.cases.reference.arm or arm not in self.cases.arms_at(self.cases.start):
+            return False
+        is_comparable = (self._measure.better or arm == MONITORING_ONLY) and quantity.key not in PROCEDURES
+        levels = {self.numbers.level(level) for level in self.factorial.selecting(arm=arm).known.values()}
+        return bool(is_comparable) and not quantity.selected_by and len(levels) == 1
+
+    @cached_property
+    def _shared(self) -> SharedAgreements | None:
+        """The talks that agree in both leading cases, if the quantity is a mean over agreements and these differ."""
+        return SharedAgreements.behind(self.factorial, self.effects[0]) if self.effects else None
+
+    @cached_property
+    def _shared_effect(self) -> Effect | None:
+        if not (self._shared and self._shared.count):
+            return None
+        return self._shared.pair.effect(self._shared.restricted(self.factorial), self.effects[0].comparisons)
+
+    @cached_property
+    def _shown_points(self) -> list[TableCase]:
+        """The design points of the table. Of too many, it keeps those that the result names."""
+        points = self.cases.points
+        if len(points) <= MOST_ROWS:
+            return points
+        named = {self.cases.start}
+        for effect in self.effects:
+            if not self.factorial.is_averaged(effect):
+                named.update(chain(effect.points[effect.start], effect.points[effect.end]))
+        others = evenly_chosen([case for case in points if case.place not in named], MOST_ROWS - len(named))
+        return [case for case in points if case.place in named or case in others]
+
+    def _row(self, case: TableCase) -> Row:
+        label = self.cases.label(case)
+        is_assumed = all(
+            level == factor.reported and factor.key not in ("framework", "case")
+            for factor, level in zip(self._factors, case.place, strict=True)
+        )
+        if self._factors and is_assumed and not case.arm:
+            label = f"{label} (assumed)"
+        return Row(label, case.level(self.factorial).value, self.cases.difference(case), bool(case.arm))
+
+    @cached_property
+    def table(self) -> ExhibitTable:
+        """The table. If it has no differences, its levels have an interval instead."""
+        cases = [*self._shown_points, *self.cases.baselines]
+        table = ExhibitTable(
+            case_head=", ".join(factor.heading for factor in self._factors) or "case",
+            level_head=self._measure.label if self._measure.unit == "%" else self._measure.axis,
+            numbers=self.numbers,
+            cases=[self._row(case) for case in cases],
+            further=self.others.columns(cases),
+            has_ranges=self._facts.shows_sets,
+        )
+        if len(self.factorial.known) > 1 or self.cases.baselines:
+            return table
+        return replace(table, further=[*self._interval_columns(cases), *table.further])
+
+    def _interval_columns(self, cases: Sequence[TableCase]) -> list[Column]:
+        """Return the interval of the only level as a column, in a list that is empty if it has none."""
+        level = self.factorial.estimates[self.cases.start]
+        has_range = self._facts.shows_sets and level.p05 < level.p95
+        low, high = level.bounds(has_range)
+        if not low < high:
+            return []
+        span = f"{self.numbers.level(low)} to {self.numbers.level(high)}"
+        cells = [span if case.place == self.cases.start else MISSING for case in cases]
+        return [Column((Bracket.RANGE if has_range else Bracket.NOISE).value, cells)]
+
+    @cached_property
+    def pairs(self) -> list[CasePair]:
+        """The pairs of cases that the result compares and, with one factor, each other row with the reference."""
+        start, reference = self.cases.start, self.cases.reference
+        if reference.arm:
+            return [CasePair([start], [start], baseline=reference.arm)]
+        pairs = [CasePair.of(effect, self._where(effect)) for effect in self.effects]
+        if len(self._factors) == 1 and self.effects:
+            effect = self.effects[0]
+            ends = effect.means.keys() - {effect.start, *(each.end for each in self.effects)}
+            comparisons = max(effect.comparisons, len(ends))
+            others = [effect._replace(end=end, comparisons=comparisons) for end in sorted(ends)]
+            pairs += [CasePair.of(other, self._where(other)) for other in others]
+        return pairs
+
+    def _where(self, effect: Effect) -> str:
+        """Return the case at which an effect ends."""
+        factor = self._factors[effect.factor]
+        name = factor.name(effect.end)
+        if len(self._factors) == 1:
+            return f"at {name}" if factor.axis else name
+        values = {factor.heading: name, **self._other_factors(effect)}
+        parts = [f"{label}: {value}" for label, value in values.items() if value != AVERAGED]
+        return "; ".join([*parts, "on average"] if self.factorial.is_averaged(effect) else parts)
+
+    @property
+    def baseline_pairs(self) -> list[CasePair]:
+        """Each design point with its baseline, if the quantity compares the two."""
+        baseline = self._measure.selection.baseline
+        if not baseline or self._measure.selection.arm:
+            return []
+        pairs = []
+        for place in self.factorial.known:
+            where = f"{self.cases.label(TableCase(place))}, against {baseline}"
+            pairs.append(CasePair([place], [place], where, len(self.factorial.known), baseline))
+        return pairs
+
+    @cached_property
+    def others(self) -> OtherOutcomes:
+        """The other outcomes."""
+        return OtherOutcomes(self._experiment, [self._measure], [*self.pairs, *self.baseline_pairs])
+
+    def notes(self) -> list[str]:
+        """Return the notes that follow from the comparisons."""
+        notes = [*self._selection_warnings(), *self._moved_baseline_notes()]
+        if len(self.cases.points) > MOST_ROWS:
+            notes.append(
+                f"The table has {MOST_ROWS} of {len(self.cases.points):,} cases; answer.csv has all."
+            )
+        if difference := self.leading_difference:
+            notes += advice_notes(self._experiment, *difference, self.asked.measure)
+        return notes
+
+    def _selection_warnings(self) -> list[str]:
+        """Return a warning if a mean over only some runs counts others in each case."""
+        quantity = self._measure.quantity
+        if not quantity.selected_by:
+            return []
+        share = self._experiment.factorial(quantity.selected_by)
+        movements = largest_movements(share, self.pairs)
+        if not (movements or self._shared):
+            return []
+        text = f"The cases do not have the same {quantity.counted_as}s, so this mean can move although none changes."
+        changes = [f"{capital(movement.words(share.measure.label))}." for movement in movements]
+        return [Note(" ".join([text, *changes]), Rank.WARNING)]
+
+    def _moved_baseline_notes(self) -> list[str]:
+        """Return a note on each clear change that the varied settings make in the nearest baseline too."""
+        selection = self._measure.selection
+        is_talks = self._facts.study.kind == "talks"
+        if (
+            selection.arm
+            or self.cases.reference.arm
+            or not (is_talks or has_other_outcomes(self._experiment))
+        ):
+            return []
+        arm = selection.baseline or self._nearest_arm
+        levels = self.factorial.selecting(key=self._measure.quantity.key, baseline="", arm="")
+        baseline = levels.selecting(arm=arm)
+        varies_settings = any(factor.key != "framework" for factor in self._factors)
+        if not varies_settings or len(set(baseline.known.values())) < 2:
+            return []
+        movements = largest_movements(baseline, self.pairs)
+        return [
+            f"With {arm}: {movement.words(levels.measure.noun.removeprefix('the '))}."
+            for movement in movements
+        ]
+
+    @property
+    def by_factors(self) -> str:
+        """The end of the title: ", by" and the settings that vary; empty if none does."""
+        return f", by {listed([factor.noun for factor in self._factors])}" if self._factors else ""
+
+    def exhibit(self) -> Exhibit:
+        """Return the exhibit, whose title names the quantity and the settings."""
+        exhibit = exhibit_of(
+            self._experiment,
+            self.asked,
+            question=capital(f"{self.asked.measure.for_chart.noun}{self.by_factors}"),
+            results=self.results,
+            table=self.table,
+            also=self.others.lines(),
+        )
+        return with_other_outcomes(exhibit.with_notes(self.notes()), self.others, self._measure.is_rate)
+
+
+def with_other_outcomes(exhibit: Exhibit, others: OtherOutcomes, is_about_rate: bool) -> Exhibit:
+    """Return an exhibit with what a reader must know about the other outcomes that it shows."""
+    lists_rate = any(movement.measure.is_rate for _, movement in others.listed)
+    source = f"{exhibit.source} {RATES}" if lists_rate and not is_about_rate else exhibit.source
+    exhibit = replace(exhibit, source=source, to_explain=others.to_explain)
+    return exhibit.with_notes([COST_NOTE] if others.shows_cost else [])

@@ -1,0 +1,187 @@
+"""Complete an exhibit with what its runs and settings imply: "Warning", "Rests on", "Given", "Note" and "Source"."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.exhibit import Exhibit
+from analysis.answers.exhibit_table import Bracket, ExhibitTable
+from analysis.answers.without_effect import as_simulated
+from analysis.effects.factorial import Factorial
+from analysis.estimation.arms import YEAR
+from analysis.estimation.quantities import WAR
+from analysis.estimation.reported import FEWEST_RUNS_WITH_EVENTS, Estimate
+from analysis.estimation.verdicts import is_change
+from analysis.estimation.vocabulary import describe_horizon
+from analysis.wording.notes import ADVICE, Note, Rank, quantity_notes, unit_notes
+from analysis.wording.phrases import capital, few_runs
+from analysis.wording.setting_words import (
+    exact_value_note,
+    place_words,
+    setting_label,
+    value_name,
+    without_folder,
+)
+from environment.support.formatting import counted
+from experiments.designs.study_model import HEADLINE_RUNS
+from experiments.settings.keys import DAYS, TALKS_DAYS
+
+SURVIVORS = Note("Rates count only while a cease-fire lasts, and the cases differ in survival.", Rank.WARNING)
+SAME_DAYS = Note(
+    "For rates on the same days, use same_days=True or `ceasefire effects --same-days`.", topic=ADVICE
+)
+POORLY_KNOWN = Note(
+    f"Fewer than {FEWEST_RUNS_WITH_EVENTS} runs of a baseline had an event, so a percentage of it would be unreliable.",
+    Rank.WARNING,
+)
+UNEQUAL_RUNS = Note(
+    "The cases differ in their number of runs; a difference uses the runs that they share.", Rank.WARNING
+)
+TOO_FEW_RUNS = Note("There are too few runs to judge every difference.", Rank.WARNING)
+WIDENED = Note(
+    "Intervals of simulation noise are widened for the number of comparisons (Bonferroni).",
+    Rank.METHOD,
+    brief="Intervals are widened for several comparisons.",
+)
+VERDICTS = Note(
+    "A difference is unclear if its 95% interval of simulation noise includes zero, and about the same if all of that "
+    "interval is too small to matter. answer.csv has both kinds of interval.",
+    Rank.METHOD,
+)
+
+
+def exhibit_of(
+    experiment: Experiment,
+    *factorials: Factorial,
+    question: str,
+    results: Sequence[str],
+    table: ExhibitTable,
+    also: Sequence[str] = (),
+) -> Exhibit:
+    """Return an exhibit about some quantities, with every note that they and the experiment need."""
+    facts = experiment.facts
+    is_of_baseline = all(factorial.measure.selection.arm for factorial in factorials) and factorials
+    size = facts.size if facts.calibrated else facts.size_and_basis
+    exhibit = Exhibit(
+        question=question,
+        results=results,
+        heads=table.heads,
+        rows=table.rows,
+        also=also,
+        given=given_lines(experiment),
+        source=table.source("" if is_of_baseline else facts.only_subject, size),
+    )
+    notes = [*answer_notes(experiment, *factorials), *table_notes(experiment, table)]
+    return exhibit.with_notes([*notes, *method_notes(experiment, *factorials)])
+
+
+def given_lines(experiment: Experiment) -> list[str]:
+    """Return any period other than a year, the scenario and the user's settings, each as "label: value"."""
+    facts = experiment.facts
+    study = as_simulated(facts.study)
+    lines = []
+    horizons = {cell.table.points[cell.point].days for cell in experiment.layout.cells.values()}
+    if len(horizons) == 1 and horizons != {YEAR}:
+        lines.append(f"period: {describe_horizon(horizons)}")
+    if study.scenario != "baseline":
+        lines.append(f"scenario: {without_folder(study.scenario).removesuffix('.toml')}")
+    changed_keys = facts.changes[0] if len(facts.changes) == 1 else ()
+    for key, value in study.settings.items():
+        if key not in (DAYS, TALKS_DAYS, *changed_keys):
+            line = f"{facts.with_actors(setting_label(key))}: {value_name(key, value)}"
+            place = place_words(key, value) if facts.compared({key: value}) and value else ""
+            lines.append(f"{line} ({place})" if place else line)
+    return [*lines, *experiment.given]
+
+
+def answer_notes(experiment: Experiment, *factorials: Factorial) -> list[str]:
+    """Return the warnings, assumptions and caveats on some quantities, which every output repeats."""
+    facts = experiment.facts
+    notes: list[str] = [Note(factor.why_unused, Rank.WARNING) for factor in experiment.layout.factors]
+    for factorial in factorials:
+        notes += _missing_data_notes(experiment, factorial)
+        notes += rate_notes(experiment, factorial)
+    notes += facts.notes_about(*(factorial.measure.quantity.key for factorial in factorials))
+    notes += experiment.notes
+    notes += [exact_value_note(key, values) for key, values in facts.placed_values.items()]
+    for factorial in factorials:
+        quantity = factorial.measure.quantity
+        caveats = [*unit_notes([quantity.unit]), *(facts.risk_notes if quantity.key == WAR else ())]
+        notes += [quantity.note, *(note.with_rank(Rank.CAVEAT) for note in caveats)]
+    return [note for note in notes if note]
+
+
+def _missing_data_notes(experiment: Experiment, factorial: Factorial) -> list[str]:
+    """Return the notes on cases with fewer runs, no runs or no value."""
+    facts, estimates = experiment.facts, factorial.estimates
+    notes: list[str] = []
+    if len({estimate.runs for estimate in estimates.values() if estimate.is_known}) > 1:
+        notes.append(UNEQUAL_RUNS)
+    if factorial.in_own_units is not factorial:
+        notes.append(POORLY_KNOWN)
+    failed_points = facts.study.size() - len(facts.table.points) if facts.failed else 0
+    if failed_points:
+        notes.append(Note(f"No run was completed at {counted(failed_points, 'design point')}.", Rank.WARNING))
+    if undefined_count := len(estimates) - len(factorial.known):
+        cases = f"{undefined_count:,} of {len(estimates):,} cases"
+        notes.append(f"{capital(factorial.measure.noun)} has no value in {cases}: {factorial.why_undefined}.")
+    return notes
+
+
+def rate_notes(experiment: Experiment, factorial: Factorial) -> list[Note]:
+    """Return the warning against reading a rate as behaviour, if the quantity is one and survival differs."""
+    measure = factorial.measure
+    if not measure.is_rate or measure.quantity.survival_role == "measure":
+        return []
+    if experiment.same_days or factorial.layout.wanted:
+        return []
+    survival = experiment.factorial("survival").selecting(arm=measure.selection.arm)
+    changes: list[Estimate] = []
+    if survival.known:
+        changes += [survival.gain, *(effect.change for effect in survival.listed)]
+    if measure.selection.baseline:
+        gains = survival.selecting(baseline=measure.selection.baseline).estimates.values()
+        changes += [gain.corrected(len(gains)) for gain in gains]
+    if not any(map(is_change, changes)):
+        return []
+    return [SURVIVORS, SAME_DAYS] if measure.name in experiment.same_days_for else [SURVIVORS]
+
+
+def table_notes(experiment: Experiment, table: ExhibitTable) -> list[Note]:
+    """Return the warnings on differences that rest on too few runs, and what the brackets mean."""
+    facts = experiment.facts
+    changes = [row.difference.estimate for row in table.cases if row.difference]
+    changes = [change for change in changes if change.is_known]
+    notes = []
+    if any(math.isnan(change.low) for change in changes):
+        notes.append(TOO_FEW_RUNS)
+    if flag := few_runs(changes):
+        notes.append(Note(f"The events are rare: {flag}.", Rank.WARNING))
+    if table.bracket is Bracket.RANGE:
+        sources = f"the {facts.sets} and the given ranges" if facts.has_ranges else f"the {facts.sets}"
+        notes.append(
+            Note(f"The 90% ranges are over {sources}.", Rank.CAVEAT if facts.has_ranges else Rank.METHOD)
+        )
+        if min(change.runs or HEADLINE_RUNS for change in changes) < HEADLINE_RUNS:
+            notes.append(Note(f"The ends of the ranges are rough below {HEADLINE_RUNS:,} runs."))
+    elif facts.has_ranges and changes:
+        notes.append(
+            Note("The intervals leave out the given ranges, whose effect these runs cannot tell from noise.")
+        )
+    if changes:
+        notes.append(VERDICTS)
+    if any(change.comparisons > 1 for change in changes):
+        notes.append(WIDENED)
+    return notes
+
+
+def method_notes(experiment: Experiment, *factorials: Factorial) -> list[Note]:
+    """Return the definitions of some quantities, the factors and the frameworks, and how they are estimated."""
+    facts = experiment.facts
+    notes = [note for factorial in factorials for note in quantity_notes(factorial.measure)]
+    notes += [*facts.factor_definitions, *facts.framework_definitions, *facts.unit_definitions]
+    if facts.study.kind == "ceasefire":
+        notes += [*facts.survival_notes, *facts.risk_notes]
+    return [note.with_rank(Rank.METHOD) for note in notes]
