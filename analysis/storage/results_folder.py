@@ -21,6 +21,7 @@ from analysis.estimation.residuals import RESIDUAL_COLUMNS as RESIDUALS
 from analysis.estimation.residuals import YEAR_RESIDUAL
 from analysis.wording.limits import failure_notes
 from environment.errors import BadInput, CeasefireError, FolderInUse, notice
+from environment.frameworks.framework import TIER_KEYS
 from experiments.designs.design import OBSERVE_ONLY, Design
 from experiments.designs.study import Study, stored_study
 from experiments.designs.study_model import NO_BASELINE
@@ -330,9 +331,9 @@ def tiers_of_partners(study: Study, provenance: Mapping[str, Any], point: int) -
 
 
 def _choice_of_tiers(study: Study, point: int) -> tuple[str, dict[str, Any]]:
-    """Return the framework of a design point, with the settings that change whom its tiers ask."""
+    """Return the framework of a design point, with the settings that remove tiers or change whom they ask."""
     framework, settings = study.settings_at(study.rows()[point])
-    return framework, {key: value for key, value in settings.items() if key.endswith(".called")}
+    return framework, {key: value for key, value in settings.items() if key.endswith((".called", *TIER_KEYS))}
 
 
 def group_of(name: str) -> int:

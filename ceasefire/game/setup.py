@@ -82,7 +82,7 @@ def make_setup(
     resolved = scenarios.resolve(framework, scenario, given, days)
     announce_adjustments(resolved.adjustments)
     if not (isinstance(framework, str) and framework in frameworks.shipped()):
-        framework = frameworks.to_mapping(resolved.framework)
+        framework = frameworks.to_mapping(scenarios.resolve(framework).framework)  # before the settings
     if not (isinstance(scenario, str) and scenario in scenarios.shipped()):
         scenario = {"name": name, "set": patch}
     names = checked_seats(seats, resolved.world)

@@ -65,6 +65,7 @@ TIER_DESCRIPTIONS = {
     "required_strength": "share of the requested strength that must arrive for {tier} to be recorded as delivered",
     "measures.Russia": "the measures that {tier} takes against a breach by Russia",
     "measures.Ukraine": "the measures that {tier} takes against a breach by Ukraine, if the framework binds it",
+    "": "whether the framework has {tier}; if it is removed, later tiers move up and keep their hours",
 }
 """Templates that describe the keys of any tier."""
 

@@ -132,6 +132,7 @@ def _defaults(command: str) -> dict[str, str]:
         return {key: _typed(spec.value) for key, spec in parameters.schema().items()}
     plan = resolve().canonical()["framework"]
     defaults = {CLAUSE + key: _typed(value) for key, value in plan.items() if value is not None}
+    defaults |= {CLAUSE + key: frameworks.KEPT for key in frameworks.TIER_KEYS}
     for row in all_settings():
         if row.key == VIOLATOR or row.spec.status == "fitted":
             defaults[row.key] = "calibrated"
@@ -153,5 +154,5 @@ def meanings_of(specs: Mapping[str, Spec]) -> dict[str, str]:
 
 def clauses() -> Iterator[tuple[str, str]]:
     """Yield every ``framework.*`` key with its description."""
-    for key in frameworks.schema():
+    for key in frameworks.settable():
         yield f"framework.{key}", describe_key(key)

@@ -189,7 +189,7 @@ def _parts(form: str, key: str) -> dict[str, str] | None:
 def _schema_unit(key: str) -> str:
     """Return the unit of a clause, or of a parameter of the cease-fire or the talks; empty for any other key."""
     if key.startswith("framework."):
-        return frameworks.schema()[key.removeprefix("framework.")].unit
+        return frameworks.settable()[key.removeprefix("framework.")].unit
     if key in parameters.schema():
         return parameters.schema()[key].unit
     if "." not in key:

@@ -118,7 +118,7 @@ def setting(name: str) -> Setting | None:
     """
     key = key_of(name)
     clause = key.removeprefix(CLAUSE)
-    if key.startswith(CLAUSE) and (leaf := frameworks.schema().get(clause)):
+    if key.startswith(CLAUSE) and (leaf := frameworks.settable().get(clause)):
         described = Spec(key, leaf.kind(), leaf.unit, "assumed", "the framework", describe_key(clause))
         allowed = replace(described, choices=leaf.choices, min=leaf.low, max=leaf.high)
         return Setting(key, allowed, leaf.kind, has_default=False)
@@ -147,7 +147,7 @@ def all_settings() -> list[Setting]:
         for pattern in what_ifs.PATTERNS
         for _, code in partners
     )
-    clauses = (CLAUSE + key for key in frameworks.schema())
+    clauses = (CLAUSE + key for key in frameworks.settable())
     keys = (*SETS, *devices_last(schema()), *optional, *clauses, earlier_versions.KEY)
     return [row for row in map(setting, dict.fromkeys(keys)) if row]
 

@@ -73,7 +73,9 @@ def example_values():
     specs = {**schema(), **talks_schema(), **plain_specs()}
     specs |= {key.replace("STATE", "GBR"): spec for key, spec in PATTERNS.items()}
     values = {key: spec.choices or (spec.value, 0, 1) for key, spec in specs.items()}
-    return values | {f"framework.{key}": leaf.choices or (0, 1) for key, leaf in frameworks.schema().items()}
+    return values | {
+        f"framework.{key}": leaf.choices or (0, 1) for key, leaf in frameworks.settable().items()
+    }
 
 
 def test_every_setting_has_a_short_label_of_its_own():
