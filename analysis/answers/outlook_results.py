@@ -11,6 +11,7 @@ import numpy as np
 import pandas as pd
 
 from analysis.answers.answer import Answer
+from analysis.answers.caveats import scenario_assumptions
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.study_notes import early_period_notes
@@ -26,8 +27,9 @@ from analysis.figures.case_rows import Case
 from analysis.wording import phrases
 from analysis.wording.assumptions import assuming_briefly
 from analysis.wording.labels import describe_framework
-from analysis.wording.limits import IMPROVED_BY_ATTACK, SURVIVED_ATTACK, limit_notes, scenario_caveats
+from analysis.wording.limits import scenario_caveats
 from analysis.wording.notes import GOOD_FAITH, NO_FORECAST, Note
+from analysis.wording.rests_on import labelled
 from analysis.wording.setting_words import describe_setup
 from environment.errors import CeasefireError
 from environment.support.formatting import BARE, between, counted, format_percent, format_points
@@ -45,6 +47,11 @@ START = "at the start"
 IN_FORCE = "in force"
 MATCHING = "matching"
 """The cases: all cease-fires on day 0, those in force on the day, and those with the given number of major attacks."""
+SURVIVED_ATTACK = Note(
+    "An attack can improve the odds because it is assumed to wear down Russia's army, and because a Russia that "
+    "attacks more renounces less in the calibrated parameter sets. This is no evidence about real attacks.",
+    brief="That an attack improves the odds follows from assumptions, and is no evidence about real attacks.",
+)
 SELECTED = "Only cease-fires that are still in force count, so the rows do not show what an attack causes."
 
 
@@ -346,7 +353,6 @@ class OutlookResults(Result):
         matches = f"{match_count:,} of {self.histories:,} simulated histories match (seed {self.seed})."
         intervals = f"{marks}: 90% intervals over {sets}"
         good_faith_note = "" if self.scenario.values[UNMEANT] else GOOD_FAITH
-        shown_limits = [IMPROVED_BY_ATTACK] if self._is_improved_by_attack else []
         return [
             Note(f"{intervals}, weighted by how well they fit the news.", brief=f"{intervals}."),
             Note(f"{matches} Monte Carlo standard error of survival: up to {error} points.", brief=matches),
@@ -354,7 +360,8 @@ class OutlookResults(Result):
             good_faith_note,
             NO_FORECAST,
             *scenario_notes(self.scenario),
-            *limit_notes(self.settings, shown=shown_limits, scenarios=[self.scenario]),
+            *labelled(scenario_assumptions(self.scenario)),
+            SURVIVED_ATTACK if self._is_improved_by_attack else "",
             *early_period_notes(self.days, self.scenario.values),
             *scenario_caveats(self.scenario),
         ]

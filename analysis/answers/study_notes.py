@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from functools import cached_property
 from typing import Any
 
-from analysis.answers.caveats import study_caveats
+from analysis.answers.caveats import study_assumptions, study_warnings
 from analysis.answers.study_facts import StudyFacts
 from analysis.answers.without_effect import study_notes
 from analysis.estimation.arms import BLOCK_COLUMN, YEAR
@@ -22,7 +22,7 @@ from analysis.wording.labels import (
     RELIABILITY,
     define_framework,
 )
-from analysis.wording.limits import failure_notes, limit_notes
+from analysis.wording.limits import failure_notes
 from analysis.wording.notes import (
     ADJUSTED,
     GOOD_FAITH,
@@ -37,6 +37,7 @@ from analysis.wording.notes import (
     unit_notes,
 )
 from analysis.wording.phrases import MONTE_CARLO, OVER_SETS, monte_carlo
+from analysis.wording.rests_on import rests_on
 from analysis.wording.setting_words import exact_value_note
 from environment.support.formatting import (
     BARE,
@@ -136,19 +137,25 @@ class StudyNotes(StudyFacts):
         The rank of a note says under which label an exhibit has its brief form.
         """
         own_note = self.study.answer.note if self.study.answer else ""
-        assumed = [note for note in self.assumptions if note != NO_FORECAST]
-        assumed = [note.with_rank(Rank.BASIS) if note.rank == Rank.STANDING else note for note in assumed]
-        return ranked([own_note, *self.caveats, *self.limit_notes, *limit_notes(shown=quantities), *assumed])
+        assumed = [_as_basis(note) for note in self.assumptions if note != NO_FORECAST]
+        return ranked(
+            [own_note, *self.caveats, *self.limit_notes, *rests_on(quantities=quantities), *assumed]
+        )
 
     @cached_property
     def caveats(self) -> list[str]:
         """The notes on failed runs, on the scenarios and on the frameworks, which every answer and chart repeats."""
-        return [*failure_notes(self.failed), *study_caveats(self.study, *self.changes)]
+        return [
+            *failure_notes(self.failed),
+            *study_warnings(self.study, *self.changes),
+            *self.study.caveats(),
+        ]
 
     @cached_property
     def limit_notes(self) -> list[str]:
-        """The notes on settings that have no effect or touch a limit, and on a period without renunciations."""
-        return [*study_notes(self.study, self._change), *self._early_period_notes()]
+        """The notes on settings that have no effect or rest on an assumption, and on a period without renunciations."""
+        assumed = study_assumptions(self.study, self._change)
+        return [*study_notes(self.study, self._change), *assumed, *self._early_period_notes()]
 
     def _early_period_notes(self) -> list[str]:
         """Return a note on the first design point that ends before a side can renounce the cease-fire, if any does."""
@@ -242,6 +249,13 @@ class StudyNotes(StudyFacts):
         for chance in self.given_bad_faith:
             chances.update(ends_of(chance) or [float(chance)])
         return chances
+
+
+def _as_basis(note: Note) -> Note:
+    """Return a standing assumption in the form that follows the label "Rests on"."""
+    if note == GOOD_FAITH:
+        return Note(note, Rank.BASIS, brief="Russia signs in good faith.")
+    return note.with_rank(Rank.BASIS) if note.rank == Rank.STANDING else note
 
 
 def early_period_notes(last_day: float, values: Mapping[str, Any]) -> list[str]:

@@ -13,11 +13,10 @@ from pathlib import Path
 import pytest
 
 import ceasefire
-from analysis.answers.caveats import study_caveats
-from analysis.answers.without_effect import study_notes
+from analysis.answers.caveats import study_assumptions, study_caveats
 from analysis.documents.report.replay import replay_commands
 from analysis.storage.results_folder import open_unchecked
-from analysis.wording.limits import EARLY_EXPIRY, FEW_STATES, UNCAPPED_FORCE
+from analysis.wording.limits import EARLY_EXPIRY, FEW_STATES
 from ceasefire.page.tools.folder_runs import replay_request
 from experiments.designs.study import load_study, override, parse_study, stored_study
 from experiments.designs.study_commands import sweep_again
@@ -32,6 +31,7 @@ from experiments.talks.worth import PackageValues
 from experiments.versioning.identity import SEMANTICS
 from tests.released.folders import SMALL, checksums, short_digest, unpack_here
 from tests.support import command_line
+from tests.support.assumptions import assumption
 from tests.support.command_line import printed
 
 FOLDER = Path(__file__).parent / "model-11"
@@ -80,7 +80,7 @@ def test_a_folder_without_provenance_has_the_version_of_its_parts_or_shards():
         ({"framework.tier_2.called": ["EST"]}, FEW_STATES),
         ({"entry.term_days": 30}, EARLY_EXPIRY),
         ({"framework.entry.condition": "signature", "entry.signature_day": 180}, EARLY_EXPIRY),
-        ({"doctrine.broken_penalty": 0.5}, UNCAPPED_FORCE),
+        ({"doctrine.broken_penalty": 0.5}, assumption("broken_promise")),
     ],
 )
 def test_only_a_folder_of_version_11_warns_about_the_old_rules(settings, warning, tmp_path):
@@ -89,7 +89,7 @@ def test_only_a_folder_of_version_11_warns_about_the_old_rules(settings, warning
     for version in (11, SEMANTICS):
         (tmp_path / "provenance.json").write_text(json.dumps({"semantics": version}), "utf-8")
         stored = stored_study(tmp_path)
-        assert (warning in [*study_caveats(stored), *study_notes(stored)]) == (version == 11)
+        assert (warning in [*study_caveats(stored), *study_assumptions(stored)]) == (version == 11)
 
 
 def test_a_built_in_study_is_repeated_by_name_although_its_reference_lines_have_changed():

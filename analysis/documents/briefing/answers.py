@@ -15,6 +15,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
+from analysis.answers.caveats import scenario_assumptions, study_caveats
 from analysis.documents.briefing.assessment_file import Assessment
 from analysis.documents.briefing.cases import AGREED, CASE, CHANGES, RELIABILITIES, changes_of, reliable
 from analysis.documents.briefing.measurements import (
@@ -34,6 +35,7 @@ from analysis.estimation.quantities import COMMITMENTS_KEPT, HOLDS, QUANTITIES, 
 from analysis.estimation.quantity_text import UNMEANT
 from analysis.estimation.verdicts import SmallAmount, Verdict, is_change, verdict_of
 from analysis.wording import phrases
+from analysis.wording.rests_on import labelled
 from environment.engine.compiled_scenario import RUSSIA
 from environment.frameworks.framework import Tier
 from environment.frameworks.measures import load_measures
@@ -282,6 +284,11 @@ class Briefing:
         """A sentence that says whether Russia is assumed to value the peace."""
         faith = WORDS["sure"]["faith"].get(f"{float(self.scenario.values[UNMEANT]):g}")
         return f"{faith or WORDS['sure']['faith']['other']} This is not a forecast."
+
+    @property
+    def caveats(self) -> list[str]:
+        """The warnings about the framework, and the assumptions behind the user's settings."""
+        return [*study_caveats(self.measured.study), *labelled(scenario_assumptions(self.scenario))]
 
     def needed_reliability(self) -> str:
         """Choose the sentence on how reliable partners must be to halve attacks, and return its key in answers.toml."""

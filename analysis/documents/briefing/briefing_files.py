@@ -15,7 +15,6 @@ from markupsafe import Markup
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
-from analysis.answers.caveats import study_caveats
 from analysis.documents.briefing.annexes import annex_table
 from analysis.documents.briefing.answers import TOO_FEW_RUNS, WORDS, Briefing, NumberTable
 from analysis.documents.briefing.assessment_file import Assessment
@@ -37,7 +36,7 @@ from analysis.figures.colours import GREY
 from analysis.figures.frame import VIOLATOR_LINES, house_style, label_ends, rendered
 from analysis.formats.named_numbers import NamedEstimate, number_files
 from analysis.storage.results_folder import ResultsFolder, open_unchecked
-from analysis.wording.limits import MONITORING_LIMIT
+from analysis.wording.rests_on import declared, labelled
 from environment.frameworks.framework import short_title
 from environment.support.formatting import PARENTHESES, between, fixed, format_percent
 from experiments.storage.layout import ASSESSMENT
@@ -165,11 +164,12 @@ def content(
     first, *notes = words["notes"]
     if len(briefing.violators) > 1 and selection.study.further_runs() < selection.study.runs:
         first = f"{first} {words['fewer_runs']}"
-    notes = [first, words["calibrated" if briefing.calibrated else "fixed"], MONITORING_LIMIT, *notes]
+    on_monitors = labelled([declared()["monitors"].note])
+    notes = [first, words["calibrated" if briefing.calibrated else "fixed"], *on_monitors, *notes]
     best = briefing.best_table()
     return {
         "title": short_title(briefing.framework),
-        "summary": " ".join([briefing.framework.summary, *study_caveats(selection.study)]),
+        "summary": " ".join([briefing.framework.summary, *briefing.caveats]),
         "precomputed": words["precomputed"].format(**blanks) if selection.precomputed else "",
         "lead": [*briefing.lead, f"{briefing.sure} {briefing.assumptions}"],
         "best": asdict(best) | {"heads": [head.replace("\n", " ") for head in best.heads]},

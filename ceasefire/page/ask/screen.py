@@ -10,9 +10,10 @@ from typing import Any
 from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import SMALL_RISK, SMALL_SHARE
 from analysis.wording import phrases
-from analysis.wording.deciding_rules import rule_notes
-from analysis.wording.limits import limit_notes
+from analysis.wording.lead_states import lead_notes
+from analysis.wording.notes import in_brief
 from analysis.wording.phrases import capital, trend
+from analysis.wording.rests_on import rests_on
 from analysis.wording.rounding import change_digits
 from ceasefire.page.article.explainer import survival_text
 from ceasefire.page.article.first_section import ARM_LABELS
@@ -88,8 +89,8 @@ def _meaning(key: str, asked: Mapping[str, Any], answer: Mapping[str, Any]) -> s
     history = [minsk_note(answer["lasting"]), MINSK_LIMIT] if "lasting" in answer else []
     settings = asked.get("settings", ())
     single_settings = [name for name in settings if name not in KEYS["partners"]]  # not those of all partners
-    rules = [note.brief for note in rule_notes(single_settings, [load(asked.get("framework", PLAN))])]
-    return " ".join([MEANING.get(key, ""), *history, *rules, *limit_notes(settings)])
+    on_leads = lead_notes(single_settings, [load(asked.get("framework", PLAN))])
+    return " ".join([MEANING.get(key, ""), *history, *in_brief([*on_leads, *rests_on(single_settings)])])
 
 
 def wording(numbers: Numbers, default: Numbers) -> dict[str, Any]:

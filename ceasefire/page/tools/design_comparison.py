@@ -8,13 +8,14 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
-from analysis.answers.without_effect import asked_keys, deciding_rules
+from analysis.answers.caveats import scenario_assumptions
 from analysis.estimation.estimate_table import WAR, EstimateTable
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference
 from analysis.estimation.quantities import HOLDS
 from analysis.estimation.verdicts import SMALL_RISK, SMALL_SHARE
-from analysis.wording.limits import limit_notes, scenario_warnings
+from analysis.wording.limits import scenario_warnings
+from analysis.wording.notes import in_brief
 from analysis.wording.phrases import trend
 from ceasefire.page.article.explainer import SHORT_TITLES, survival_text
 from ceasefire.page.article.texts import paired_change, risk
@@ -53,10 +54,8 @@ def _comparison(asked: str, runs: int) -> dict[str, Any]:
         f"Your plan changes one-year survival by {paired_change(survival, 1)} and the risk of direct war by "
         f"{paired_change(war, 2)}. Each plan was simulated {runs:,} times on the same random numbers."
     )
-    limits = scenario_warnings(request.undrawn)
-    scenarios = request.undrawn, replace(request, text="").undrawn
-    limits += deciding_rules(*scenarios)
-    limits += limit_notes(asked_keys(*scenarios), scenarios=[request.undrawn])
+    assumed = scenario_assumptions(request.undrawn, replace(request, text="").undrawn)
+    limits = in_brief([*scenario_warnings(request.undrawn), *assumed])
     return {
         "title": verdict(survival, war),
         "note": " ".join([note, *limits]),

@@ -18,6 +18,7 @@ from analysis.figures.colours import GREEN, GREY, Colour
 from analysis.formats.table_files import with_copies
 from analysis.wording.limits import scenario_warnings
 from analysis.wording.notes import in_brief
+from analysis.wording.rests_on import labelled
 from analysis.wording.setting_words import describe_setup
 from ceasefire.solvers.design import files
 from ceasefire.solvers.design.design_text import SHORT, as_text
@@ -166,7 +167,9 @@ class DesignResult(Result):
             self.evaluation.scenario if isinstance(self.evaluation, SimulatedEvaluation) else "baseline"
         )
         found = [search.proposed, *([search.improvement.entry.framework] if search.improvement else [])]
-        return scenario_warnings(*(resolve(each, scenario, search.question.fixed) for each in found))
+        return labelled(
+            scenario_warnings(*(resolve(each, scenario, search.question.fixed) for each in found))
+        )
 
     def plot(self, ax: Axes | None = None) -> ChartAxes:
         """Plot two objectives of every evaluated framework, marking the plan and the proposal; return the axes.

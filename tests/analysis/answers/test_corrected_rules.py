@@ -7,17 +7,18 @@ import re
 import pytest
 
 import ceasefire
-from analysis.answers.without_effect import study_notes
+from analysis.answers.caveats import scenario_assumptions
 from analysis.wording import limits
 from analysis.wording.limits import SHARED_STRENGTH, scenario_warnings
 from ceasefire import Study
 from experiments.settings.scenario import resolve, resolve_with_ranges
+from tests.support.assumptions import assumed, assumption
 from tests.support.corrections import EARLIER_STRENGTH, UNCORRECTED
 
 ESTONIA = {"framework.tier_2.called": "EST"}
 SHORT_TERM = {"entry.term_days": 20}
 BLUFF = {"doctrine.major": "support", "conduct.major": "decline"}
-OLD_RULES = [limits.FEW_STATES, limits.EARLY_EXPIRY, limits.UNCAPPED_FORCE]
+OLD_RULES = [limits.FEW_STATES, limits.EARLY_EXPIRY, assumption("broken_promise")]
 
 
 @pytest.mark.parametrize(
@@ -61,13 +62,13 @@ def test_version_12_warns_if_states_reliabilities_or_measures_are_not_those_of_t
 @pytest.mark.parametrize("version", [9, 10, 11])
 def test_an_earlier_model_version_has_the_old_rules_until_their_advice_is_followed(version):
     def old_rules(settings):
-        scenario = resolve(settings=ESTONIA | SHORT_TERM | {"model_version": version} | settings)
-        notes = [*scenario_warnings(scenario), *limits.limit_notes(BLUFF, scenarios=[scenario])]
+        scenario = resolve(settings=ESTONIA | SHORT_TERM | BLUFF | {"model_version": version} | settings)
+        notes = [*scenario_warnings(scenario), *scenario_assumptions(scenario)]
         return [note for note in OLD_RULES if note in notes]
 
     assert old_rules({}) == OLD_RULES
     for note in OLD_RULES:
-        advice = dict(re.findall(r"set ([\w.]+)=(\d)", note))
+        advice = dict.fromkeys(re.findall(r"set (\w+\.\w+)", note), 1)
         assert old_rules(advice) == [other for other in OLD_RULES if other != note]
 
 
@@ -76,7 +77,7 @@ def test_an_earlier_model_version_has_the_old_rules_until_their_advice_is_follow
 def test_the_note_on_a_broken_promise_follows_the_studys_rule(points, switches, has_note):
     penalties = [number / points for number in range(points)]
     study = Study(parameters={"doctrine.broken_penalty": penalties}, settings=BLUFF | switches)
-    assert (limits.UNCAPPED_FORCE in study_notes(study)) == has_note
+    assert ("broken_promise" in assumed(study)) == has_note
 
 
 @pytest.mark.usefixtures("unrendered")

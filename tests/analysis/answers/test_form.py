@@ -9,11 +9,8 @@ from statistics import median
 import pytest
 
 from analysis.answers.changes import ChangeResults
-from analysis.answers.without_effect import study_notes
-from analysis.wording.deciding_rules import HIDDEN_CHANGE, IN_STEP, KNOWN_RELIABILITY
-from analysis.wording.limits import SIGNATURE_TRANSLATION, US_SIGNATURE_FORESEEN
 from analysis.wording.notes import RESTS_ON_GOOD_FAITH, Rank
-from ceasefire import Study
+from tests.support.assumptions import assumption
 from tests.support.invented_results import invented
 from tests.support.toy_designs import with_outcomes
 
@@ -100,7 +97,7 @@ def test_a_paragraph_has_no_method_and_the_notes_do_not_repeat_it():
 def test_good_faith_is_the_basis_only_if_nothing_is_more_specific():
     for parameters, basis in (
         ({"arrival_hours": [6, 36]}, RESTS_ON_GOOD_FAITH),
-        ({"reliability": SETTINGS["reliability"][:2]}, KNOWN_RELIABILITY.brief),
+        ({"reliability": SETTINGS["reliability"][:2]}, assumption("known_reliability").brief),
     ):
         answer = with_outcomes({"parameters": parameters}, lambda _: (0.7, 1, 0.05)).answer()
         assert answer.paragraph.endswith(basis) and answer.text().count("good faith") == 1
@@ -113,12 +110,12 @@ def test_what_a_long_paragraph_gives_up_is_still_printed():
     short = invented(design, *cases).answer()
     settings = {"verification.delay_hours": 48, "bad_faith": 0.2, "arrival_hours": 72, "troops": 60_000}
     long = invented(design | {"settings": settings}, *cases).answer()
-    assert "direct war" in short.sentences[-1] and KNOWN_RELIABILITY.brief in short.paragraph
+    assert "direct war" in short.sentences[-1] and assumption("known_reliability").brief in short.paragraph
     assert short.sentences[-1] in " ".join([long.paragraph, *long.footnotes()]) and not long.is_long
     assert len(long.paragraph.removesuffix(long.settings + ".")) < len(short.paragraph) + len(
         " These results assume that "
     )
-    assert KNOWN_RELIABILITY.brief in " ".join([long.paragraph, *long.footnotes()])
+    assert assumption("known_reliability").brief in " ".join([long.paragraph, *long.footnotes()])
 
 
 @pytest.mark.slow
@@ -137,43 +134,3 @@ def test_an_effect_is_given_for_each_named_case_and_is_not_averaged():
         low, middle, high = (f"{100 * x:.0f}" for x in survival.query("russia == @name")["estimate"])
         assert levels == ([low, middle, high] if name == "knows" else [low, high])
         assert ("the same change raises the share" in row) == (name != "knows")
-
-
-HIDDEN = {"schedule.secret.day": 0, "schedule.secret.public": 0}
-
-
-@pytest.mark.quick_cases(1)
-@pytest.mark.parametrize(
-    ("fields", "changes", "expected"),
-    [
-        ({"parameters": {"reliability": [0.2, 0.8]}}, None, [KNOWN_RELIABILITY]),
-        ({"named": {"case": {"usual": {}, "firm": {"reliability.usa": 0.9}}}}, None, [KNOWN_RELIABILITY]),
-        (PLAN, {"state.DEU.reliability": 0.1}, [KNOWN_RELIABILITY]),
-        (PLAN | {"settings": {"reliability": "0.2..0.6"}}, None, [KNOWN_RELIABILITY]),
-        (PLAN, {"schedule.vote.day": 30, "schedule.vote.reliability": 0.1}, [KNOWN_RELIABILITY]),
-        ({"parameters": {"reliability": [0.2, 0.8]}, "settings": {"believed_reliability": 0.41}}, None, []),
-        ({"parameters": {"arrival_hours": [6, 72]}, "settings": {"reliability": 0.8}}, None, []),
-        (
-            {"parameters": {"schedule.secret.reliability": [0, 0.41]}, "settings": HIDDEN},
-            None,
-            [HIDDEN_CHANGE],
-        ),
-        (PLAN, HIDDEN | {"schedule.secret.reliability": 0}, [HIDDEN_CHANGE]),
-        (PLAN, {"framework.tier_2.decision": "unanimity"}, [IN_STEP]),
-        (PLAN, {"framework.tier_2.decision": "unanimity", "cohesion.in_step": 0}, []),
-    ],
-)
-def test_an_answer_says_what_russia_knows_and_how_the_partners_vote(fields, changes, expected):
-    notes = study_notes(Study(**fields), changes)
-    assert [note for note in notes if note in (KNOWN_RELIABILITY, HIDDEN_CHANGE, IN_STEP)] == expected
-
-
-@pytest.mark.quick_cases(1)
-@pytest.mark.parametrize(
-    ("key", "note"),
-    [("signature_day", SIGNATURE_TRANSLATION), ("us_signature_day", US_SIGNATURE_FORESEEN)],
-)
-def test_a_late_signature_says_what_russia_foresees_and_that_firmer_can_be_worse(key, note):
-    answer = with_outcomes({"parameters": {key: [0, 90]}}, lambda _: (0.7, 1, 0.05)).answer()
-    assert note.brief in answer.paragraph and "foresees" in note.brief
-    assert "firmer late guarantee can be worse" in " ".join(answer.footnotes())

@@ -17,9 +17,10 @@ from analysis.answers.answer import Answer
 from analysis.documents.stored_answer.answer_files import answer_files
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.reported import Estimate
-from analysis.wording.limits import EARLY_EXPIRY, FEW_STATES, MONITORING_LIMIT, POSTPONED_WAR
+from analysis.wording.limits import EARLY_EXPIRY, FEW_STATES, POSTPONED_WAR
 from analysis.wording.notes import ADJUSTED, NO_FORECAST, SURVIVORS, Note, Rank
 from experiments.designs.study import load_study
+from tests.support.assumptions import assumption
 from tests.support.invented_results import invented, simulated
 from tests.support.toy_designs import with_outcomes
 
@@ -36,7 +37,7 @@ SETTINGS = [
     ({"framework.tier_1.called": "EST", "response.by_strength": 0, "response.by_measure": 0}, FEW_STATES),
     ({"entry.term_days": 20, "entry.partners_only": 0}, EARLY_EXPIRY),
     ({"entry.term_days": 800}, POSTPONED_WAR),
-    ({"verification.delay_hours": 48}, MONITORING_LIMIT),
+    ({"verification.delay_hours": 48}, assumption("monitors")),
 ]
 """Settings, each with the warning that it needs."""
 ROUTES = {

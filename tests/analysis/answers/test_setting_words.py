@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from analysis.answers.without_effect import study_notes
+from analysis.answers.caveats import study_assumptions
 from analysis.wording.setting_words import (
     compared_with_defaults,
     describe_settings,
@@ -139,7 +139,7 @@ def test_a_value_whose_default_is_zero_is_stated():
 
 def test_until_version_13_the_switch_for_renewed_war_points_to_the_setting_that_withholds_help():
     def has_pointer(study, *changes):
-        return any("response.open_war" in note for note in study_notes(study, *changes))
+        return any("response.open_war" in note for note in study_assumptions(study, *changes))
 
     current = load_study("reliability")
     earlier = override(current, "test", settings={"model_version": 13})

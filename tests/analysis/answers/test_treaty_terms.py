@@ -5,7 +5,7 @@ import shlex
 import pytest
 
 import ceasefire
-from analysis.answers.caveats import study_warnings
+from analysis.answers.caveats import scenario_assumptions, study_warnings
 from analysis.answers.without_effect import scenario_notes
 from analysis.estimation.vocabulary import describe_horizon
 from analysis.wording import limits
@@ -18,14 +18,11 @@ from experiments.settings.reduced import reduced
 from experiments.settings.scenario import resolve, resolve_with_ranges
 from experiments.sweep import design_of
 from experiments.talks.setting import resolve_talks
+from tests.support.assumptions import assumption
 from tests.support.command_line import printed
 from tests.support.corrections import UNCORRECTED
 
 SMALL = {"runs": 4, "days": 40, "workers": 1, "progress": False}
-
-
-def test_the_note_on_troops_says_that_no_number_is_known_to_suffice():
-    assert "cannot say how many would keep the peace" in limits.TROOPS_TRANSLATION.brief
 
 
 def one_line(text):
@@ -35,31 +32,16 @@ def one_line(text):
 @pytest.mark.parametrize(
     ("settings", "expected"),
     [
-        ({"troops": 22_500, "army": 800_000, "signature_day": 0}, []),
-        ({"troops": "10k..60k"}, [limits.TROOPS_TRANSLATION]),
-        ({"army": 600_000}, [limits.ARMY_DETERS]),
-        ({"army": 600_000, "model_version": 13}, [limits.ARMY_ONLY_HALTS]),
-        ({"army": 600_000, "army_exponent": 0}, [limits.ARMY_ONLY_HALTS]),
-        ({"army": 600_000, "army_exponent": "0.1..0.9"}, [limits.ARMY_DETERS]),
-        ({"guarantee_years": 15}, [limits.TERM_TRANSLATION]),
-        ({"guarantee_years": "2..30"}, [limits.TERM_TRANSLATION, limits.POSTPONED_WAR]),
-        ({"guarantee_years": 0.5}, [limits.TERM_TRANSLATION]),
-        ({"guarantee_years": 0.5} | UNCORRECTED, [limits.TERM_TRANSLATION, limits.EARLY_EXPIRY]),
-        ({"signature_day": 180}, [limits.SIGNATURE_TRANSLATION, limits.PREVENTIVE_WAR]),
-        (
-            {"signature_day": 180} | UNCORRECTED,
-            [limits.SIGNATURE_TRANSLATION, limits.PREVENTIVE_WAR, limits.EARLY_EXPIRY],
-        ),
+        ({"guarantee_years": 15}, []),
+        ({"guarantee_years": "2..30"}, [limits.POSTPONED_WAR]),
+        ({"guarantee_years": 0.5}, []),
+        ({"guarantee_years": 0.5} | UNCORRECTED, [limits.EARLY_EXPIRY]),
+        ({"signature_day": 180}, []),
+        ({"signature_day": 180} | UNCORRECTED, [limits.EARLY_EXPIRY]),
     ],
 )
-def test_each_term_brings_its_translation(settings, expected):
+def test_a_term_or_a_signature_warns_only_where_it_misleads(settings, expected):
     assert scenario_warnings(resolve_with_ranges(settings=settings)) == expected
-
-
-def test_the_army_has_one_translation_if_its_exponent_varies():
-    cases = [resolve(settings={"army": 600_000, "army_exponent": exponent}) for exponent in (0, 1)]
-    [note] = scenario_warnings(*cases)
-    assert "low end" in note and "low end" in limits.ARMY_ONLY_HALTS
 
 
 @pytest.mark.parametrize(
@@ -74,7 +56,7 @@ def test_the_army_has_one_translation_if_its_exponent_varies():
 def test_a_term_without_effect_is_explained_and_not_translated(framework, settings, reason):
     scenario = resolve(framework, settings=settings)
     [note] = scenario_notes(scenario)
-    assert reason in note and scenario_warnings(scenario) == []
+    assert reason in note and scenario_assumptions(scenario) == []
 
 
 def test_a_signature_on_the_first_day_is_a_case_like_any_other():
@@ -180,17 +162,17 @@ def test_talks_and_solvers_name_the_alternative(use, key, value, alternative):
 @pytest.mark.parametrize(
     ("change", "question", "translation"),
     [
-        ("army=600,000", "600,000 soldiers", limits.ARMY_DETERS),
-        ("troops=10k", "10,000 troops", limits.TROOPS_TRANSLATION),
-        ("signature_day=20", "on day 20", limits.SIGNATURE_TRANSLATION),
-        ("guarantee_years=15", "15 years", limits.TERM_TRANSLATION),
+        ("army=600,000", "600,000 soldiers", "army_deters"),
+        ("troops=10k", "10,000 troops", "troops"),
+        ("signature_day=20", "on day 20", "late_signature"),
+        ("guarantee_years=15", "15 years", "term"),
     ],
 )
 def test_a_what_if_states_its_translation_once(change, question, translation, tmp_path, unrendered):
     size = ("--runs", "4", "--days", "40", "--workers", "1", "--out", str(tmp_path / "out"))
     answer = printed("compare", "plan", "--change", change, *size)
     for text in map(one_line, (answer, ceasefire.load(tmp_path / "out"))):
-        assert question in text and text.count(translation.brief) == 1
+        assert question in text and text.count(assumption(translation).brief) == 1
 
 
 @pytest.mark.slow

@@ -10,19 +10,13 @@ from matplotlib.text import Text
 import ceasefire
 from analysis.answers.caveats import study_warnings
 from analysis.wording.limits import (
-    ARMY_DETERS,
-    ARMY_ONLY_HALTS,
     COALITION_AS_MEASURE,
     EARLY_EXPIRY,
     FEW_STATES,
     FORCE_ON_LINE,
     POSTPONED_WAR,
-    PREVENTIVE_WAR,
     SHARED_STRENGTH,
-    SIGNATURE_TRANSLATION,
     SMALL_COALITION,
-    US_SIGNATURE_FORESEEN,
-    US_SIGNATURE_TRANSLATION,
     scenario_warnings,
 )
 from ceasefire.api.sweeps import comparison
@@ -31,6 +25,7 @@ from ceasefire.page.request import CeasefireRequest, playback
 from environment.frameworks import framework as frameworks
 from environment.parameters import DATA
 from experiments.settings.scenario import resolve, resolve_with_ranges, shipped
+from tests.support.assumptions import assumption
 from tests.support.command_line import printed
 from tests.support.corrections import EARLIER_STRENGTH, UNCORRECTED
 
@@ -79,11 +74,11 @@ def test_built_in_frameworks_and_scenarios_have_no_warning():
         ({TERM: "100..900"}, [EARLY_EXPIRY, POSTPONED_WAR]),
         (
             {TERM: 300, "signature_day": 100, "entry.partners_only": 1},
-            [SIGNATURE_TRANSLATION, PREVENTIVE_WAR, POSTPONED_WAR],
+            [POSTPONED_WAR],
         ),
         (
             {"framework.entry.condition": "signature", "entry.signature_day": 100},
-            [SIGNATURE_TRANSLATION, PREVENTIVE_WAR, EARLY_EXPIRY],
+            [EARLY_EXPIRY],
         ),
         ({"scenario.days": 18000}, []),
     ],
@@ -128,13 +123,13 @@ def test_files_and_large_designs_are_covered(tmp_path):
 @pytest.mark.parametrize(
     ("query", "current", "earlier"),
     [
-        ("army", ARMY_DETERS, ARMY_ONLY_HALTS),
-        ("us_signature_day", US_SIGNATURE_FORESEEN, US_SIGNATURE_TRANSLATION),
+        ("army", "army_deters", "army_only_halts"),
+        ("us_signature_day", "foreseen_us_signature", "unforeseen_us_signature"),
     ],
 )
 def test_explain_describes_the_default_rule_only(query, current, earlier):
     text = printed("run", "--explain", query)
-    assert has(current, text) and not has(earlier, text)
+    assert has(assumption(current), text) and not has(assumption(earlier), text)
 
 
 @pytest.mark.parametrize(

@@ -4,8 +4,6 @@ import pytest
 
 import ceasefire
 from analysis.answers.without_effect import scenario_notes, study_notes
-from analysis.wording.deciding_rules import KNOWN_RELIABILITY, rule_notes
-from analysis.wording.limits import MONITORING_LIMIT, PROVOCATION_LIMIT, RANDOM_REPORTS, STRENGTH_LIMIT
 from analysis.wording.setting_words import setting_name
 from environment.errors import notice
 from experiments.designs.study import load_study, parse_study, shipped_studies
@@ -86,7 +84,7 @@ def test_a_scenario_file_is_checked_like_other_settings(tmp_path):
 
 def test_a_sweep_names_only_the_values_without_effect():
     study = parse_study({"parameters": {"state.USA.withdrawal_day": [90, 400, 540]}}, "test")
-    note, _lead_state = study_notes(study)
+    [note] = study_notes(study)
     assert "400" in note and "540" in note and "90" not in note
 
 
@@ -98,12 +96,12 @@ def test_a_setting_that_matters_to_one_of_the_compared_frameworks_gets_a_note_on
 def test_a_change_to_the_present_value_is_named():
     study = compare_study(["multi-tier"], {"reliability": 0.6})
     changes = {"reliability": "0.6", "state.DEU.takes_part": 1, "verification.delay_hours": 6}
-    note, limit = study_notes(study, changes)
-    assert limit == MONITORING_LIMIT
+    [note] = study_notes(study, changes)
     assert percentages(note) == [60] and "Germany" in note
-    assert setting_name("verification.delay_hours") not in note and study_notes(
-        study, {"reliability": 0.41}
-    ) == [KNOWN_RELIABILITY]
+    assert (
+        setting_name("verification.delay_hours") not in note
+        and study_notes(study, {"reliability": 0.41}) == []
+    )
 
 
 def test_fixing_a_calibrated_parameter_at_its_default_is_a_change_unless_parameters_are_fixed():
@@ -116,9 +114,7 @@ def test_fixing_a_calibrated_parameter_at_its_default_is_a_change_unless_paramet
 def test_no_built_in_study_has_a_setting_without_effect():
     names = {*shipped_studies()} - {"screening", "all-assumptions"}  # these vary every parameter, used or not
     notes = {note for name in names for note in study_notes(load_study(name))}
-    lead_state = rule_notes(["response.fights_usa"], [resolve().framework])
-    limits = {MONITORING_LIMIT, PROVOCATION_LIMIT, RANDOM_REPORTS, STRENGTH_LIMIT}
-    assert notes == {*limits, KNOWN_RELIABILITY, *lead_state}
+    assert notes == set()
 
 
 def test_a_single_run_says_so_on_standard_error(capsys):

@@ -5,7 +5,6 @@ import re
 import pytest
 
 from analysis.answers.without_effect import as_simulated, study_notes, unused_change, unused_factors
-from analysis.wording.deciding_rules import IN_STEP
 from ceasefire import BadInput, Study
 from environment.frameworks import framework as frameworks
 from experiments.settings.scenario import explain, resolve
@@ -102,7 +101,7 @@ def test_a_quorum_applies_only_where_a_tier_decides_by_quorum():
     )
     each, by_quorum = (scenario.framework.tier_2 for scenario in design_of(study).scenarios)
     assert each.quorum is None and by_quorum.quorum.value == 0.7
-    assert study_notes(study)[1:] == [IN_STEP] and as_simulated(study).settings == study.settings
+    assert len(study_notes(study)) == 1 and as_simulated(study).settings == study.settings
 
 
 def test_a_real_conflict_is_refused_with_a_remedy_that_works():
@@ -156,7 +155,7 @@ def test_a_factor_that_is_partly_overridden_is_used():
 def test_an_overridden_setting_is_not_listed_as_assumed():
     narrow = {"reliability.coalition": 0.9, "reliability.usa": 0.9}
     study = compare_study(["plan"], {"reliability": 0.1, **narrow})
-    overridden, _lead_state = study_notes(study)
+    [overridden] = study_notes(study)
     assert as_simulated(study).settings == narrow and "overridden" in overridden
 
 

@@ -63,6 +63,12 @@ def test_a_setting_of_every_state_is_listed_once():
     assert [key for key in explained("") if "DEU" in key or "later" in key] == []
 
 
+@pytest.mark.parametrize("query", ["persistent", "persistent violations", "persisting"])
+def test_the_plans_word_persistent_finds_the_clauses_that_define_it(index, query):
+    clauses = {"framework.breach.counts", "framework.tier_2.trigger", "framework.tier_2.opens_hours"}
+    assert clauses <= {*ranked(query, index)}
+
+
 def test_the_term_is_the_first_setting_of_a_guarantee():
     assert explained("guarantee")[0] == TERM
 

@@ -10,10 +10,10 @@ import pytest
 import ceasefire
 from agents.coalition import State
 from agents.russia import Russia
-from analysis.wording.limits import OWN_PARTNERS
 from ceasefire.commands.effects import effects_command
 from environment.errors import BadInput, RunFailed, notice
 from experiments.storage.integrity import inspect_folder
+from tests.support.assumptions import assumption
 from tests.support.small_sweep import run_here
 from tests.support.stored_sweeps import stored
 
@@ -95,7 +95,9 @@ def test_a_sampled_study_counts_its_failures_and_says_what_russia_knows_of_own_p
     results = ceasefire.load("sample")
     for each in (results, results.about("cost")):
         notes = " ".join(each.answer().notes)
-        assert f"leave out {results.failed} failed runs" in notes and OWN_PARTNERS in notes
+        assert (
+            f"leave out {results.failed} failed runs" in notes and assumption("own_partners").brief in notes
+        )
 
 
 @pytest.mark.slow_cases(1)

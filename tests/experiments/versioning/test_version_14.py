@@ -6,6 +6,7 @@ import pyarrow.parquet as pq
 import pytest
 
 import ceasefire
+from analysis.answers.caveats import scenario_assumptions
 from analysis.wording import limits
 from ceasefire.game import crises
 from ceasefire.game.treaties import Doctrine, Regime, checked_treaty
@@ -22,6 +23,7 @@ from experiments.talks.memory import Memory
 from experiments.uncertainty.parameter_sets import ordered_draws, set_index
 from experiments.versioning import probe
 from experiments.versioning.earlier_versions import selected_version, version_defaults
+from tests.support.assumptions import assumption
 
 OF_13, OF_14 = {"model_version": 13}, {"model_version": 14}
 VERSION = selected_version(OF_14)
@@ -122,16 +124,20 @@ def test_no_sampled_ad_hoc_response_is_faster_than_a_pre_agreed_one():
 
 def notes_on(settings, framework="multi-tier"):
     scenario = resolve(framework, settings=settings)
-    return [*limits.scenario_caveats(scenario), *limits.limit_notes(settings, scenarios=[scenario])]
+    return [
+        *limits.scenario_warnings(scenario),
+        *caveats([scenario.framework.name]),
+        *scenario_assumptions(scenario),
+    ]
 
 
 @pytest.mark.parametrize(
     ("note", "framework", "settings"),
     [
-        (limits.WAR_RESPONSE_LIMIT, "multi-tier", {"response.to_war": 0}),
-        (limits.US_SIGNATURE_TRANSLATION, "multi-tier", {"us_signature_day": 90}),
+        (assumption("expected_war_response"), "multi-tier", {"response.to_war": 0}),
+        (assumption("unforeseen_us_signature"), "multi-tier", {"us_signature_day": 90}),
         (limits.FORCE_ON_LINE, "forward-tripwire", {}),
-        (limits.ARMY_ONLY_HALTS, "multi-tier", {"army": 600_000}),
+        (assumption("army_only_halts"), "multi-tier", {"army": 600_000}),
         (*caveats(["article-5"]), "article-5", {}),
     ],
     ids=["war", "signature", "line", "army", "article-5"],
@@ -143,8 +149,8 @@ def test_a_note_on_a_mended_rule_is_given_only_for_earlier_versions(note, framew
 
 def test_a_late_us_signature_says_that_russia_foresees_it():
     late = {"us_signature_day": 90}
-    assert limits.US_SIGNATURE_FORESEEN in notes_on(OF_14 | late)
-    assert limits.US_SIGNATURE_FORESEEN not in notes_on(OF_13 | late)
+    assert assumption("foreseen_us_signature") in notes_on(OF_14 | late)
+    assert assumption("foreseen_us_signature") not in notes_on(OF_13 | late)
 
 
 # What is stored
