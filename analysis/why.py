@@ -87,7 +87,7 @@ def explain(
     baseline = baseline_named(baseline or "")
 
     # Find the effect to explain. Only a clear change needs further runs.
-    warnings = QuantityResults(experiment, quantity, baseline).warnings()
+    warnings = QuantityResults(experiment, quantity, baseline).caveats()
     effect = LeadingEffect.of(experiment, quantity, baseline)
     groups = _groups(results, effect)
     arguments = _WhyArguments(quantity=quantity, baseline=baseline, where=where, runs=runs)

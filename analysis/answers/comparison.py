@@ -13,7 +13,7 @@ from analysis.answers.asking.shared_agreements import SharedAgreements
 from analysis.answers.case_table import CaseTable, TableCase
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_notes import exhibit_of
-from analysis.answers.exhibit_table import Bracket, Column, ExhibitTable, Row
+from analysis.answers.exhibit_table import ExhibitTable, Row, StackedTable
 from analysis.answers.other_outcomes import CasePair, OtherOutcomes, has_other_outcomes, largest_movements
 from analysis.answers.patterns import AVERAGED, Pattern, change_line
 from analysis.answers.stated_effects import MOST_LINES, stated_effects
@@ -24,7 +24,7 @@ from analysis.estimation.verdicts import Difference
 from analysis.wording.notes import COST_NOTE, Note, Rank
 from analysis.wording.number_format import NumberFormat
 from analysis.wording.phrases import capital
-from environment.support.formatting import MISSING, listed
+from environment.support.formatting import listed
 
 MOST_ROWS = 40
 """The most design points in a table. A note says how to get the others."""
@@ -61,8 +61,8 @@ class Comparison:
     @cached_property
     def leading_difference(self) -> Difference | None:
         """The difference that the first line judges; None if it gives only a level."""
-        if self._shared_effect:
-            return self._shared_effect.difference
+        if self.shared_effect:
+            return self.shared_effect.difference
         if self.effects:
             return self.effects[0].difference
         return self.cases.difference(TableCase(self.cases.start))
@@ -97,7 +97,7 @@ class Comparison:
         if not self.effects:
             return [self._level_line()]
         lines = [self._effect_line(effect, self.numbers) for effect in self.effects]
-        if self._shared and (effect := self._shared_effect):
+        if self._shared and (effect := self.shared_effect):
             numbers = self.numbers.telling_apart([effect.levels] if effect.is_change else [])
             talks = {"talks": f"the {self._shared.count:,} that agree in both cases"}
             return [self._effect_line(effect, numbers, talks), *lines]
@@ -194,7 +194,8 @@ class Comparison:
         return SharedAgreements.behind(self.factorial, self.effects[0]) if self.effects else None
 
     @cached_property
-    def _shared_effect(self) -> Effect | None:
+    def shared_effect(self) -> Effect | None:
+        """The leading effect in those talks alone; None if there are none."""
         if not (self._shared and self._shared.count):
             return None
         return self._shared.pair.effect(self._shared.restricted(self.factorial), self.effects[0].comparisons)
@@ -236,18 +237,7 @@ class Comparison:
         )
         if len(self.factorial.known) > 1 or self.cases.baselines:
             return table
-        return replace(table, further=[*self._interval_columns(cases), *table.further])
-
-    def _interval_columns(self, cases: Sequence[TableCase]) -> list[Column]:
-        """Return the interval of the only level as a column, in a list that is empty if it has none."""
-        level = self.factorial.estimates[self.cases.start]
-        has_range = self._facts.shows_sets and level.p05 < level.p95
-        low, high = level.bounds(has_range)
-        if not low < high:
-            return []
-        span = f"{self.numbers.level(low)} to {self.numbers.level(high)}"
-        cells = [span if case.place == self.cases.start else MISSING for case in cases]
-        return [Column((Bracket.RANGE if has_range else Bracket.NOISE).value, cells)]
+        return replace(table, only_level=self.factorial.estimates[self.cases.start])
 
     @cached_property
     def pairs(self) -> list[CasePair]:
@@ -293,14 +283,17 @@ class Comparison:
 
     def notes(self) -> list[str]:
         """Return the notes that follow from the comparisons."""
-        notes = [*self._selection_warnings(), *self._moved_baseline_notes()]
+        notes = [*self._selection_warnings(), *self._moved_baseline_notes(), *self._riskless_notes()]
         if len(self.cases.points) > MOST_ROWS:
             notes.append(
                 f"The table has {MOST_ROWS} of {len(self.cases.points):,} cases; answer.csv has all."
             )
-        if difference := self.leading_difference:
-            notes += advice_notes(self._experiment, *difference, self.asked.measure)
         return notes
+
+    def advice(self) -> list[Note]:
+        """Return how to decide the leading difference, in a list that is empty if it is decided."""
+        difference = self.leading_difference
+        return advice_notes(self._experiment, *difference, self.asked.measure) if difference else []
 
     def _selection_warnings(self) -> list[str]:
         """Return a warning if a mean over only some runs counts others in each case."""
@@ -314,6 +307,15 @@ class Comparison:
         text = f"The cases do not have the same {quantity.counted_as}s, so this mean can move although none changes."
         changes = [f"{capital(movement.words(share.measure.label))}." for movement in movements]
         return [Note(" ".join([text, *changes]), Rank.WARNING)]
+
+    def _riskless_notes(self) -> list[str]:
+        """Return a note on a framework whose risk of direct war is not estimated, because nobody is asked to fight."""
+        facts = self._facts
+        if facts.study.kind != "ceasefire" or facts.changes:
+            return []
+        points = [cell.point for cell in self.factorial.layout.cells.values()]
+        subjects = dict.fromkeys(facts.subject(point) for point in points if facts.excludes_combat(point))
+        return [f"Under {subject}, the risk of direct war is zero by assumption." for subject in subjects]
 
     def _moved_baseline_notes(self) -> list[str]:
         """Return a note on each clear change that the varied settings make in the nearest baseline too."""
@@ -340,19 +342,22 @@ class Comparison:
     @property
     def by_factors(self) -> str:
         """The end of the title: ", by" and the settings that vary; empty if none does."""
+        if self.cases.reference.arm:
+            return f", by {RESPONSE}"
         return f", by {listed([factor.noun for factor in self._factors])}" if self._factors else ""
 
-    def exhibit(self) -> Exhibit:
-        """Return the exhibit, whose title names the quantity and the settings."""
+    def exhibit(self, table: ExhibitTable | None = None) -> Exhibit:
+        """Return the exhibit, whose title names the quantity and the settings. A `table` replaces its own."""
         exhibit = exhibit_of(
             self._experiment,
             self.asked,
-            question=capital(f"{self.asked.measure.for_chart.noun}{self.by_factors}"),
+            question=capital(f"{self.asked.measure.noun}{self.by_factors}"),
             results=self.results,
-            table=self.table,
+            table=table or self.table,
             also=self.others.lines(),
         )
-        return with_other_outcomes(exhibit.with_notes(self.notes()), self.others, self._measure.is_rate)
+        exhibit = exhibit.with_notes([*self.notes(), *self.advice()])
+        return with_other_outcomes(exhibit, self.others, self._measure.is_rate)
 
 
 def with_other_outcomes(exhibit: Exhibit, others: OtherOutcomes, is_about_rate: bool) -> Exhibit:
@@ -361,3 +366,22 @@ def with_other_outcomes(exhibit: Exhibit, others: OtherOutcomes, is_about_rate: 
     source = f"{exhibit.source} {RATES}" if lists_rate and not is_about_rate else exhibit.source
     exhibit = replace(exhibit, source=source, to_explain=others.to_explain)
     return exhibit.with_notes([COST_NOTE] if others.shows_cost else [])
+
+
+def joint_exhibit(experiment: Experiment, parts: Sequence[Comparison]) -> Exhibit:
+    """Return one exhibit about several quantities: the first line on each, and the rows of each in turn."""
+    measures = [part.factorial.measure for part in parts]
+    pairs = [pair for part in parts for pair in (*part.pairs, *part.baseline_pairs)]
+    others = OtherOutcomes(experiment, measures, pairs, has_columns=False)
+    nouns = listed([part.asked.measure.noun for part in parts])
+    exhibit = exhibit_of(
+        experiment,
+        *(part.asked for part in parts),
+        question=capital(f"{nouns}{parts[0].by_factors}"),
+        results=[part.finding for part in parts[:MOST_LINES]],
+        table=StackedTable([part.table for part in parts]),
+        also=others.lines(),
+    )
+    exhibit = exhibit.with_notes([note for part in parts for note in part.notes()])
+    exhibit = exhibit.with_notes(parts[0].advice())
+    return with_other_outcomes(exhibit, others, any(measure.is_rate for measure in measures))

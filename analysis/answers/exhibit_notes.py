@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.exhibit import Exhibit
-from analysis.answers.exhibit_table import Bracket, ExhibitTable
+from analysis.answers.exhibit_table import Bracket, ExhibitTable, StackedTable
 from analysis.answers.without_effect import as_simulated
 from analysis.effects.factorial import Factorial
 from analysis.estimation.arms import YEAR
@@ -57,7 +57,7 @@ def exhibit_of(
     *factorials: Factorial,
     question: str,
     results: Sequence[str],
-    table: ExhibitTable,
+    table: ExhibitTable | StackedTable,
     also: Sequence[str] = (),
 ) -> Exhibit:
     """Return an exhibit about some quantities, with every note that they and the experiment need."""
@@ -113,6 +113,11 @@ def answer_notes(experiment: Experiment, *factorials: Factorial) -> list[str]:
     return [note for note in notes if note]
 
 
+def boxed_notes(experiment: Experiment, *factorials: Factorial) -> list[str]:
+    """Return the `answer_notes` without any advice, for a chart or a caption."""
+    return [note for note in answer_notes(experiment, *factorials) if Note.of(note).topic != ADVICE]
+
+
 def _missing_data_notes(experiment: Experiment, factorial: Factorial) -> list[str]:
     """Return the notes on cases with fewer runs, no runs or no value."""
     facts, estimates = experiment.facts, factorial.estimates
@@ -149,7 +154,7 @@ def rate_notes(experiment: Experiment, factorial: Factorial) -> list[Note]:
     return [SURVIVORS, SAME_DAYS] if measure.name in experiment.same_days_for else [SURVIVORS]
 
 
-def table_notes(experiment: Experiment, table: ExhibitTable) -> list[Note]:
+def table_notes(experiment: Experiment, table: ExhibitTable | StackedTable) -> list[Note]:
     """Return the warnings on differences that rest on too few runs, and what the brackets mean."""
     facts = experiment.facts
     changes = [row.difference.estimate for row in table.cases if row.difference]
@@ -164,7 +169,7 @@ def table_notes(experiment: Experiment, table: ExhibitTable) -> list[Note]:
         notes.append(
             Note(f"The 90% ranges are over {sources}.", Rank.CAVEAT if facts.has_ranges else Rank.METHOD)
         )
-        if min(change.runs or HEADLINE_RUNS for change in changes) < HEADLINE_RUNS:
+        if any(0 < change.runs < HEADLINE_RUNS for change in changes):
             notes.append(Note(f"The ends of the ranges are rough below {HEADLINE_RUNS:,} runs."))
     elif facts.has_ranges and changes:
         notes.append(
@@ -177,11 +182,17 @@ def table_notes(experiment: Experiment, table: ExhibitTable) -> list[Note]:
     return notes
 
 
-def method_notes(experiment: Experiment, *factorials: Factorial) -> list[Note]:
-    """Return the definitions of some quantities, the factors and the frameworks, and how they are estimated."""
+def definition_notes(experiment: Experiment, *factorials: Factorial) -> list[Note]:
+    """Return what some quantities, the units of the settings and the frameworks mean."""
     facts = experiment.facts
     notes = [note for factorial in factorials for note in quantity_notes(factorial.measure)]
-    notes += [*facts.factor_definitions, *facts.framework_definitions, *facts.unit_definitions]
+    return [*notes, *facts.unit_definitions, *facts.framework_definitions]
+
+
+def method_notes(experiment: Experiment, *factorials: Factorial) -> list[Note]:
+    """Return all definitions, and how survival and risks are estimated."""
+    facts = experiment.facts
+    notes = [*definition_notes(experiment, *factorials), *facts.factor_definitions]
     if facts.study.kind == "ceasefire":
         notes += [*facts.survival_notes, *facts.risk_notes]
     return [note.with_rank(Rank.METHOD) for note in notes]

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import Enum
 from functools import cached_property
 from typing import NamedTuple
 
+from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import Difference, Verdict
 from analysis.wording.number_format import NumberFormat
 from environment.support.formatting import MISSING, filled
@@ -74,6 +75,8 @@ class ExhibitTable:
         At most two more columns.
     has_ranges
         Whether the runs have enough parameter sets for 90% ranges.
+    only_level
+        The level of a table that has no differences. Its interval takes their place.
     """
 
     case_head: str
@@ -82,6 +85,7 @@ class ExhibitTable:
     cases: Sequence[Row]
     further: Sequence[Column] = ()
     has_ranges: bool = True
+    only_level: Estimate | None = None
 
     @cached_property
     def _differences(self) -> list[Difference]:
@@ -90,6 +94,10 @@ class ExhibitTable:
     @cached_property
     def bracket(self) -> Bracket:
         """The 90% range if a case has one and so has every clear difference; otherwise simulation noise."""
+        if level := self.only_level:
+            if self.has_ranges and level.p05 < level.p95:
+                return Bracket.RANGE
+            return Bracket.NOISE if level.low < level.high else Bracket.NONE
         of_cases = [row.difference for row in self.cases if row.difference and not row.is_baseline]
         some_case_has_range = any(map(_has_range, of_cases or self._differences))
         all_clear_have_range = all(_has_range(each) for each in self._differences if each.is_change)
@@ -112,7 +120,9 @@ class ExhibitTable:
         """The headings, with line breaks."""
         heads = [filled(self.case_head, CASE_LETTERS)]
         if self.level_head:
-            heads.append(filled(self.level_head, HEAD_LETTERS))
+            head = filled(self.level_head, HEAD_LETTERS)
+            has_bracket = self.only_level and self.bracket is not Bracket.NONE
+            heads.append(f"{head}\n({self.bracket.value})" if has_bracket else head)
         if self._differences:
             name = "difference, points" if self.numbers.is_in_points else "difference"
             heads.append(name if self.bracket is Bracket.NONE else f"{name}\n({self.bracket.value})")
@@ -125,13 +135,21 @@ class ExhibitTable:
         for position, row in enumerate(self.cases):
             cells = [row.label]
             if self.level_head:
-                cells.append(self.numbers.level(row.level))
+                cells.append(self.level_cell(row))
             if self._differences:
-                cells.append(self._difference_cell(row.difference))
+                cells.append(self.difference_cell(row.difference))
             rows.append([*cells, *(column.cells[position] for column in self.further)])
         return rows
 
-    def _difference_cell(self, difference: Difference | None) -> str:
+    def level_cell(self, row: Row) -> str:
+        """Return the level of a row, with its interval if it is the `only_level`."""
+        level = self.numbers.level(row.level)
+        if not self.only_level or self.bracket is Bracket.NONE or math.isnan(row.level):
+            return level
+        return f"{level} ({self.numbers.span(*self.only_level.bounds(self.bracket is Bracket.RANGE))})"
+
+    def difference_cell(self, difference: Difference | None, names_points: bool = False) -> str:
+        """Return a difference with its bracket, and with a word if it is not clear."""
         if difference is None:
             return REFERENCE
         estimate, word = difference.estimate, VERDICT_WORDS.get(difference.verdict)
@@ -139,10 +157,12 @@ class ExhibitTable:
             return MISSING
         if estimate.value == 0 and word == SAME:
             return SAME
-        cell = self.difference_numbers.signed(estimate.value)
+        numbers = self.difference_numbers
+        has_unit = names_points and numbers.is_in_points
+        cell = numbers.difference_with_unit(estimate.value) if has_unit else numbers.signed(estimate.value)
         low, high = estimate.bounds(self.bracket is Bracket.RANGE)
         if low < high and math.isfinite(high - low):
-            cell = f"{cell} ({self.difference_numbers.span(low, high)})"
+            cell = f"{cell} ({numbers.span(low, high)})"
         return f"{cell}, {word}" if word else cell
 
     def source(self, subject: str, size: str) -> str:
@@ -154,6 +174,42 @@ class ExhibitTable:
         if self._differences and self.level_head:
             sentences.append("Differences are taken before rounding.")
         return " ".join(sentences)
+
+
+class StackedTable:
+    """The tables of several quantities, one below the other. Each has its own reference row."""
+
+    def __init__(self, tables: Sequence[ExhibitTable]) -> None:
+        has_ranges = not any(table.bracket is Bracket.NOISE for table in tables)
+        self._tables = [replace(table, has_ranges=has_ranges and table.has_ranges) for table in tables]
+        self._leading = next(
+            (table for table in self._tables if table.bracket is not Bracket.NONE), self._tables[0]
+        )
+        self.bracket = self._leading.bracket
+        self.cases = [row for table in self._tables for row in table.cases]
+
+    @property
+    def heads(self) -> list[str]:
+        """The headings, with line breaks."""
+        difference = "difference" if self.bracket is Bracket.NONE else f"difference\n({self.bracket.value})"
+        return ["quantity", filled(self._leading.case_head, CASE_LETTERS), "level", difference]
+
+    @property
+    def rows(self) -> list[list[str]]:
+        """The cells of each row. The first row of a quantity names it."""
+        rows = []
+        for table in self._tables:
+            for position, row in enumerate(table.cases):
+                quantity = table.level_head if position == 0 else ""
+                difference = (
+                    MISSING if table.only_level else table.difference_cell(row.difference, names_points=True)
+                )
+                rows.append([quantity, row.label, table.level_cell(row), difference])
+        return rows
+
+    def source(self, subject: str, size: str) -> str:
+        """Return the line "Source"; see `ExhibitTable.source`."""
+        return self._leading.source(subject, size)
 
 
 def _has_range(difference: Difference) -> bool:

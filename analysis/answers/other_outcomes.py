@@ -110,9 +110,16 @@ class OtherOutcomes:
     There are none for talks, for a part of the runs, or for a quantity of a baseline.
     """
 
-    def __init__(self, experiment: Experiment, asked: Sequence[Measure], pairs: Sequence[CasePair]) -> None:
+    def __init__(
+        self,
+        experiment: Experiment,
+        asked: Sequence[Measure],
+        pairs: Sequence[CasePair],
+        has_columns: bool = True,
+    ) -> None:
         self._experiment = experiment
         self._pairs = pairs
+        self._has_columns = has_columns
         self._risk = risk_name(experiment)
         self._applies = has_other_outcomes(experiment) and not all(each.selection.arm for each in asked)
         self._asked_keys = {
@@ -146,6 +153,8 @@ class OtherOutcomes:
     @cached_property
     def _column_names(self) -> list[str]:
         """Two of survival, major attacks and the risk. A ranking has the cost in place of major attacks."""
+        if not self._has_columns:
+            return []
         names = [name for name in (SURVIVAL, ATTACKS, self._risk) if self._is_other(name)]
         is_ranking = any(factor.ranking for factor in self._experiment.layout.factors)
         if len(names) > MOST_COLUMNS:

@@ -1,14 +1,14 @@
-"""What an answer about one quantity describes. Its sentences, notes, tables and chart all read it."""
+"""What an answer about one quantity describes. Its exhibit, tables and chart all read it."""
 
 from __future__ import annotations
 
 from functools import cached_property
 
 from analysis.answers.asking.experiment import Experiment
+from analysis.answers.comparison import Comparison
 from analysis.answers.range_results import RangeResults, ranged_points
 from analysis.answers.words.effect_words import EffectWords
 from analysis.answers.words.factor_tables import FactorTables
-from analysis.answers.words.paragraph import Paragraph
 from environment.errors import BadInput
 
 
@@ -37,7 +37,8 @@ class QuantitySubject:
         self.factorial = experiment.factorial(quantity, baseline)
         self.measure = self.factorial.measure
         if not self.factorial.known:
-            raise BadInput("quantity", quantity, f"a quantity that these runs allow; {self.why_undefined}")
+            reason = self.factorial.why_undefined
+            raise BadInput("quantity", quantity, f"a quantity that these runs allow; {reason}")
         self.framework = "" if self.measure.selection.arm else self.facts.only_subject
         framework_phrase = f"under {self.framework}" if self.framework else ""
         self.scope = " ".join(filter(None, [framework_phrase, experiment.scope]))
@@ -46,20 +47,9 @@ class QuantitySubject:
         self.tables = FactorTables(self.factorial, self.words, only_case)
 
     @cached_property
-    def paragraph(self) -> Paragraph:
-        """The sentences of the answer."""
-        return Paragraph(self.experiment, self.factorial.in_own_units, self.scope)
-
-    @property
-    def why_undefined(self) -> str:
-        """Why the quantity has no value at the last design point that lacks one."""
-        cells = list(self.experiment.layout.cells.items())
-        for place, cell in reversed(cells):
-            if not self.factorial.is_reported(cell.table):
-                return "no agent reports it"
-            if place not in self.factorial.known:
-                return self.measure.why_unknown(cell.table, cell.point)
-        return "no run was completed"
+    def comparison(self) -> Comparison:
+        """The parts of the exhibit."""
+        return Comparison(self.experiment, self.factorial)
 
     @cached_property
     def ranking(self) -> RangeResults | None:
@@ -70,7 +60,7 @@ class QuantitySubject:
         points = sorted(ranged_points(facts).keys() & points_with_values)
         if not points:
             return None
-        point = facts.named if facts.axis and facts.named in points else points[0]  # as in the sentences
+        point = facts.named if facts.axis and facts.named in points else points[0]
         return RangeResults(facts, self.measure.name, point, baseline=self.baseline)
 
     @property
@@ -79,11 +69,6 @@ class QuantitySubject:
         if not self.factors and self.ranking and self.ranking.effects:
             return self.ranking
         return None
-
-    @property
-    def lacks_percentages(self) -> bool:
-        """Whether the quantity is a percentage of a poorly known baseline, so that sentences use its own units."""
-        return self.factorial.in_own_units is not self.factorial
 
     def has_differences(self, paired: bool) -> bool:
         """Return whether a chart shows differences: they are asked for, and there is something to compare."""

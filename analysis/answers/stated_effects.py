@@ -19,8 +19,6 @@ def stated_effects(factorial: Factorial) -> list[Effect]:
         return [effects[0] for effects in factorial.stated]
     factors = dict.fromkeys(effects[0].factor for effects in factorial.stated)
     by_factor = [_effects_of(factorial, factor) for factor in factors]
-    if len(by_factor) > 1:  # a second line on a factor that has no clear effect would add nothing
-        by_factor = [effects if effects[0].is_change else effects[:1] for effects in by_factor if effects]
     by_need = [effect for effect in chain(*zip_longest(*by_factor)) if effect]
     return [effect for effect in chain(*by_factor) if effect in by_need[:MOST_LINES]]
 
@@ -36,10 +34,10 @@ def _effects_of(factorial: Factorial, factor: int) -> list[Effect]:
     cases = [case for effect in effects for case in factorial.split(effect, by_case=interacts)]
     declared = factorial.layout.factors[factor]
     if declared.axis and not declared.has_reference:
-        chosen = extremes(cases)
-        if not any(effect.is_change or effect.turn is not None for effect in chosen):
-            return [*_strongest_first(_inner_changes(factorial, cases))[:1], *_strongest_first(chosen)][:2]
-        return _strongest_first(chosen)
+        chosen = _strongest_first(extremes(cases))
+        if any(effect.is_change or effect.turn is not None for effect in chosen):
+            return chosen
+        return [*_strongest_first(_inner_changes(factorial, cases))[:1], *chosen[:1]]
     start = factorial.reference(factor)
     ends = [level for level in declared.levels if level != start]
     return _strongest_first(

@@ -47,7 +47,7 @@ def _allows(experiment: Experiment, quantity: str, baseline: str) -> bool:
 
 
 class StudyQuantities(SeveralQuantities):
-    """The sentences, table and panels of `SeveralQuantities`, with the names and columns of a study's tables."""
+    """The exhibit and panels of `SeveralQuantities`, with the names and columns of a study's tables."""
 
     @property
     def selection(self) -> dict[str, Selection]:

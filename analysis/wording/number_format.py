@@ -80,7 +80,10 @@ class NumberFormat(NamedTuple):
 
     def difference_with_unit(self, value: float) -> str:
         """Return a difference with its unit."""
-        return self.signed(value) + (" points" if self.is_in_points else self.unit)
+        number = self.signed(value)
+        if not self.is_in_points:
+            return f"{number}{self.unit}"
+        return f"{number} point" if number in ("+1", "-1") else f"{number} points"
 
     def span(self, low: float, high: float) -> str:
         """Return the ends of an interval of a difference. A plus sign shows that they lie on both sides of zero."""

@@ -22,7 +22,7 @@ from analysis.wording.case_phrases import (
     setting_phrases,
 )
 from analysis.wording.setting_words import axis_label, describe_settings, is_share, value_name, value_words
-from environment.support.formatting import counted, who
+from environment.support.formatting import counted, listed, who
 from experiments.settings.labels import label_of
 
 CURRENT_PLAN = "under the current plan"
@@ -80,6 +80,7 @@ def _single_factor_layout(
     case = replace(
         Factor.of_cases("case", labels, phrases),
         head=", ".join(heads),
+        short_noun="" if is_ranking else ", ".join(factor.heading for factor in factors),
         names=[_ranked_name(facts, point) for point in points] if is_ranking else (),
         has_reference=is_ranking,
         why_unused=" ".join(reasons) if all(reasons) else "",
@@ -145,9 +146,9 @@ def _with_old_and_new(
 ) -> Factor:
     """Return the factor of a single change as the setting that it changes, with the old and the new value."""
     if len(settings) != 1:
-        return replace(
-            change, noun=counted(len(settings), "setting"), names=["the old values", "the new values"]
-        )
+        nouns = [facts.factor_noun(key) for key in settings]
+        noun = listed(nouns) if len(nouns) == 2 else counted(len(nouns), "setting")
+        return replace(change, noun=noun, short_noun="settings", names=["the old values", "the new values"])
     [(key, value)] = settings.items()
     names = [old_value_name(key, old_values), value_name(key, value)]
     return replace(change, noun=facts.factor_noun(key), names=names)

@@ -8,7 +8,7 @@ from matplotlib.figure import Figure
 
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.charts.threshold_chart import plot_threshold
-from analysis.answers.ranking import COST_NOTE, Ranking
+from analysis.answers.ranking import Ranking
 from analysis.answers.threshold_answer import ThresholdAnswer
 from analysis.answers.usual_answer import UsualAnswer
 from analysis.answers.words.main_table import MainTable
@@ -16,7 +16,7 @@ from analysis.figures.axes import RESIZABLE, title_of
 from analysis.figures.case_chart import plot_cases
 from analysis.figures.frame import house_style, rendered
 from analysis.wording.assumptions import assuming_briefly
-from analysis.wording.notes import ONLY_ERROR
+from analysis.wording.notes import COST_NOTE, ONLY_ERROR
 from analysis.wording.phrases import capital
 
 if TYPE_CHECKING:
@@ -30,18 +30,18 @@ BRIEF_NOTES: dict[str, str] = {
 """What a ranking's chart says in place of some notes of its table."""
 
 
-def draw_estimates(table: MainTable, description: str = "") -> dict[str, bytes]:
-    """Render the main figure and return its files by name. The default alternative text is its title."""
+def draw_estimates(table: MainTable, finding: str) -> dict[str, bytes]:
+    """Render the main figure and return its files by name. Its title, the `finding`, is also its alternative text."""
     with house_style():
         figure = Figure(layout="constrained")
         figure.set_label(RESIZABLE)
-        axes = plot_estimates(table, figure.subplots())
+        axes = plot_estimates(table, figure.subplots(), finding)
         title = title_of(axes)
-        return rendered(figure, NAME, title, description or f"{title}.")
+        return rendered(figure, NAME, title, title)
 
 
-def plot_estimates(table: MainTable, ax: Axes | None) -> Axes:
-    """Plot survival with its interval."""
+def plot_estimates(table: MainTable, ax: Axes | None, finding: str) -> Axes:
+    """Plot survival with its interval, under the title `finding`."""
     if isinstance(table, ThresholdAnswer):
         return plot_threshold(table, ax)
     if isinstance(table, Ranking):
@@ -52,10 +52,10 @@ def plot_estimates(table: MainTable, ax: Axes | None) -> Axes:
         return plot_cases(
             ax,
             [table.case(line) for line in table.lines],
-            finding=table.finding(),
+            finding=finding,
             axis_label=label,
             notes=notes,
             heads=("Change,\npoints", capital(table.war_head), "Cost\nper year"),
             scale="change",
         )
-    return UsualAnswer(Experiment.of(table), table).plot(ax)
+    return UsualAnswer(Experiment.of(table), table).plot(ax, finding)

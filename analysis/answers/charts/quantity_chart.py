@@ -167,9 +167,13 @@ class QuantityChart:
 
     def _change_rows(self) -> dict[str, list[ChangeRow]]:
         """Return a chart's changes by heading. That among the talks that agree in both cases comes first."""
-        shared = self.subject.paragraph.shared
-        shared_rows = shared.change_rows() if shared else {}
-        return shared_rows | self.subject.tables.change_rows()
+        tables, comparison = self.subject.tables, self.subject.comparison
+        effect = comparison.shared_effect
+        if not effect:
+            return tables.change_rows()
+        label = "" if effect.within else self._factors[effect.factor].labels[effect.end]
+        heading = f"{tables.heading(effect)}, in the talks that agree in both cases"
+        return {heading: [tables.row(effect, label)]} | tables.change_rows()
 
     def _axis_label(self, change_name: str) -> str:
         """Return the label of the quantity's axis. `change_name` is empty for a chart of levels."""

@@ -8,9 +8,16 @@ from typing import Any
 import pandas as pd
 
 from analysis.answers.asking.experiment import Experiment
-from analysis.answers.exports.number_rows import NumberRow, change_rows, compared_rows, level_rows
+from analysis.answers.asking.shared_agreements import shared_rows
+from analysis.answers.exports.number_rows import (
+    NumberRow,
+    change_rows,
+    compared_rows,
+    level_rows,
+    ukraine_alone_rows,
+)
+from analysis.answers.other_outcomes import WHOLE_RISK, has_other_outcomes, outcome_rows
 from analysis.answers.quantity_subject import QuantitySubject
-from analysis.answers.words.other_outcomes import WHOLE_RISK
 from analysis.effects.factorial import Effect, Factor, Factorial
 from analysis.estimation.reported import Estimate
 
@@ -24,7 +31,7 @@ def number_rows(subject: QuantitySubject, further: Sequence[Factorial]) -> Itera
     """Yield the rows of ``answer.csv``, with those of any `further` quantities."""
     main_factorial = subject.factorial
     factorials = [main_factorial, *further]
-    if main_factorial.measure.is_relative:  # sentences may give the difference in the quantity's own units
+    if main_factorial.measure.is_relative:  # the exhibit may give the difference in the quantity's own units
         factorials.append(main_factorial.selecting(key=main_factorial.measure.quantity.key))
     for factorial in factorials:
         yield from compared_rows(factorial)
@@ -33,14 +40,27 @@ def number_rows(subject: QuantitySubject, further: Sequence[Factorial]) -> Itera
         yield from _risk_rows(subject.experiment)
     if subject.ranking:
         yield from subject.ranking.numbers()
-    yield from subject.paragraph.numbers()
+    yield from _accompanying_rows(subject)
+    yield from subject.comparison.cases.numbers()
+
+
+def _accompanying_rows(subject: QuantitySubject) -> Iterator[NumberRow]:
+    """Yield the other outcomes, the changes with Ukraine alone, and those in the talks that agree in both cases."""
+    experiment, factorial = subject.experiment, subject.factorial.in_own_units
+    selection = factorial.measure.selection
+    is_on_baseline = selection.arm or (selection.baseline and subject.factors)
+    if has_other_outcomes(experiment) and not is_on_baseline:
+        yield from outcome_rows(experiment)
+    if experiment.facts.study.kind == "ceasefire" and not experiment.same_days:
+        yield from ukraine_alone_rows(factorial)
+    yield from shared_rows(factorial)
 
 
 def _risk_rows(experiment: Experiment) -> Iterator[NumberRow]:
     """Yield the yearly risk of direct war and, for a long period, the risk within all of it."""
     yield from level_rows(experiment.factorial("war_risk"))
     if experiment.facts.risk_period:
-        yield from level_rows(experiment.factorial(WHOLE_RISK.name))
+        yield from level_rows(experiment.factorial(WHOLE_RISK))
 
 
 def effects_frame(subject: QuantitySubject, by_case: bool) -> pd.DataFrame:

@@ -15,7 +15,7 @@ from analysis.estimation.quantities import HOLDS, QUANTITIES
 from analysis.formats.named_numbers import NamedEstimate, Selector, round_significant
 from analysis.formats.point_columns import joined, place_cells
 from analysis.formats.tables import Cell, Table
-from analysis.wording.notes import ADVICE, ranked
+from analysis.wording.notes import ranked
 from analysis.wording.phrases import capital
 
 if TYPE_CHECKING:
@@ -48,8 +48,8 @@ def main_tables(data: ReportContext) -> list[Table]:
             )
             cells.append(Cell(text, numbers[-1].name))
         rows.append(tuple(cells))
-    of_answer = data.results.about("survival").notes(states_rates=True)
-    advice = [note for note in ranked(data.results.usual_answer().notes) if note.topic == ADVICE]
+    of_answer = data.results.about("survival").caveats()
+    advice = data.results.usual_answer().advice
     notes = " ".join(
         ranked([*advice, *wording.table_notes(wording.columns), *of_answer, *wording.shared_notes])
     )

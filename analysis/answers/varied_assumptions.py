@@ -1,0 +1,90 @@
+"""Add to the exhibit of a what-if how its effect on survival varies under other assumptions."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from typing import Any
+
+from analysis.answers.comparison import Comparison
+from analysis.answers.exhibit import Exhibit
+from analysis.answers.exhibit_table import Row
+from analysis.answers.exports.number_rows import PERCENT, POINTS, NumberRow
+from analysis.answers.patterns import Pattern
+from analysis.estimation.over_assumptions import AtEnds, OverAssumptions
+from analysis.estimation.verdicts import Difference
+from analysis.wording.notes import Note, Rank
+from analysis.wording.number_format import NumberFormat
+from analysis.wording.setting_words import setting_name, value_name
+from environment.support.formatting import MISSING, listed
+
+NOUNS = {1: "gain", -1: "loss"}
+ENOUGH_SETS = 200
+"""With half as many, the leading assumption was often missed."""
+ROW = "with all assumptions varied"
+
+
+def with_varied_assumptions(comparison: Comparison, varied: OverAssumptions) -> Exhibit:
+    """Return the exhibit of a single change, with a line and a row for its runs under other assumptions."""
+    table, effect = comparison.table, varied.effect
+    position = len(comparison.cases.points)
+    row = Row(ROW, math.nan, Difference(effect), is_baseline=True)
+    further = [
+        column._replace(cells=[*column.cells[:position], MISSING, *column.cells[position:]])
+        for column in table.further
+    ]
+    table = replace(table, cases=[*table.cases[:position], row, *table.cases[position:]], further=further)
+    numbers = table.difference_numbers
+    line = Pattern.ASSUMPTIONS.line(
+        count=f"{varied.assumptions:,}",
+        difference=numbers.difference_with_unit(effect.value),
+        span=numbers.span(effect.p05, effect.p95),
+    )
+    exhibit = comparison.exhibit(table)
+    first, *others = exhibit.results
+    measured = [_deciding_line(varied, ends, numbers) for ends in varied.deciding]
+    exhibit = replace(exhibit, results=[first, line, *others], rests_on=[*measured, *exhibit.rests_on])
+    return exhibit.with_notes(_notes(varied))
+
+
+def _deciding_line(varied: OverAssumptions, ends: AtEnds, numbers: NumberFormat) -> str:
+    """Return the difference at both ends of an assumption that decides it."""
+    low, high = (value_name(ends.key, value) for value in varied.ranges[ends.key])
+    numbers = numbers.telling_apart([(ends.at_low.value, ends.at_high.value)])
+    at_low, at_high = (numbers.difference_with_unit(end.value) for end in (ends.at_low, ends.at_high))
+    return f"Measured to matter: {setting_name(ends.key)} ({at_low} at {low}; {at_high} at {high})."
+
+
+def _notes(varied: OverAssumptions) -> Iterator[Note]:
+    """Yield any warning that the sets are few, and what was varied."""
+    if varied.sets < ENOUGH_SETS:
+        yield Note(
+            f"With only {varied.sets} sets of assumptions, a deciding one is easily missed.", Rank.WARNING
+        )
+    if varied.tried:
+        names = listed([setting_name(ends.key) for ends in varied.tried])
+        yield Note(f"Other assumptions may matter too. Only these were run at both ends: {names}.")
+    method = (
+        f"Each set draws {varied.assumptions} assumptions evenly, from ranges not centred on the defaults. "
+        "The rules, the period and the given settings stay the same, and the model is not calibrated again. "
+        "Simulation noise can move the ends of the range by a few points, and can hide small reversals."
+    )
+    yield Note(method, Rank.METHOD)
+
+
+def varied_rows(varied: OverAssumptions, case: Mapping[str, Any], noun: str) -> Iterator[NumberRow]:
+    """Yield the rows of ``answer.csv``. `case` identifies the difference, and `noun` names survival."""
+    change = f"change in {noun}"
+    yield NumberRow(case, f"{change}, over sets of assumptions", POINTS, varied.effect, is_change=True)
+    for sign, name in NOUNS.items():
+        quantity = f"share of sets of assumptions with a {name} in {noun}"
+        yield NumberRow(case, quantity, PERCENT, varied.share(sign), is_change=True)
+    for ends in varied.tried:
+        low, high = varied.ranges[ends.key]
+        assumption = {**case, "assumption": ends.key, "deciding": ends in varied.deciding}
+        for value, estimate in ((low, ends.at_low), (high, ends.at_high)):
+            end = {**assumption, "assumed_value": value}
+            yield NumberRow(end, f"{change}, at one end of an assumption", POINTS, estimate, is_change=True)
+        quantity = f"{change}, at the high end minus at the low end"
+        yield NumberRow(assumption, quantity, POINTS, ends.difference, is_change=True)
