@@ -46,7 +46,7 @@ def test_the_committed_estimates_support_the_articles_words(answers):
     found = findings(ESTIMATES)
     attacks, lesser, incursions, *_ = found["violations"].values()
     assert attacks["added"].high < 0 < incursions["added"].low
-    assert attacks["plan"].value / attacks["alone"].value == pytest.approx(2 / 3, abs=0.03)
+    assert attacks["plan"].value / attacks["alone"].value == pytest.approx(0.7, abs=0.03)
     assert lesser["plan"].value == pytest.approx(lesser["alone"].value, rel=0.02)
     whole, *parts = found["parts"].values()
     assert whole.value == pytest.approx(answers["questions"]["plan"]["best"]["added"][0], abs=1e-6)
@@ -61,6 +61,29 @@ def test_the_committed_estimates_support_the_articles_words(answers):
     assert arming["below"] < arming["above"] and arming["alone"].high < arming["plan"].low
 
 
+def test_varied_assumptions_lower_the_average_gain_and_raise_the_risk(answers):
+    varied, usual = findings(ESTIMATES)["varied"], answers["frameworks"]
+    assert varied["contribution"].high < -usual["ukraine-acts"]["more"][-1]
+    assert varied["war"].low > usual["multi-tier"]["war"][-1]
+    assert varied["attacks"].high < 0
+
+
+def test_about_half_of_lesser_violations_are_harassing_fire_and_most_missed_deadlines_are_ukraines():
+    levels = pd.read_csv(ESTIMATES / "violations-answers.csv").query("question == 'violations.level'")
+    lesser = levels.set_index("part")["estimate"].drop(5)
+    assert lesser[1] / lesser.sum() == pytest.approx(0.5, abs=0.05)
+    tiers = pd.read_csv(ESTIMATES / "deadlines-answers.csv").set_index(["question", "part"])["estimate"]
+    missed = tiers["deadlines.openings"] * (1 - tiers["deadlines.on-time"])
+    assert missed[1] > missed.sum() / 2
+
+
+@pytest.mark.slow
+def test_the_article_gives_the_readmes_range_for_the_gain():
+    readme = (ESTIMATES.parents[1] / "README.md").read_text("utf-8")
+    [ends] = re.findall(r"the gain in percentage points runs from (\S+ to \S+) \(90% interval\)", readme)
+    assert f"{ends}</span> more if nearly all assumptions vary" in served_page()
+
+
 @pytest.mark.slow
 def test_the_precomputed_answers_support_the_headings_of_the_curves_and_the_scatter_plot(answers):
     position = answers["grid"]["positions"][USUAL]
@@ -69,6 +92,7 @@ def test_the_precomputed_answers_support_the_headings_of_the_curves_and_the_scat
     chart = explainer.frameworks_chart(answers["frameworks"])
     assert all(dot["more"][-1] < 0.02 for dot in chart["dots"])
     assert chart["riskiest"]["war"][-2] > 5 * chart["plan"]["war"][-1]
+    assert chart["riskiest"]["name"] == "forward-tripwire"  # the next paragraph is about its troops
 
 
 @pytest.mark.slow
@@ -134,4 +158,4 @@ def test_the_article_opens_with_who_chose_its_assumptions_and_whose_count_the_co
     assert "language model chose" in opening and "no expert has reviewed" in opening
     assert opening.count("35 states") == opening.count("35 states, which is our own count") == 1
     assert "41% chance of responding" in opening and ">Findings</a>" in opening
-    assert "survival rises without monitors (+2.2 points;" in article
+    assert "survival rises without monitors (+1.9 points;" in article

@@ -50,18 +50,26 @@ class CommittedTable:
             for each in self.rows
             if wanted.items() <= each.items() and bool(each["minus_point"]) == is_versus
         )
-        return Estimate.from_row({column: float(row[column]) for column in ROW_COLUMNS if row[column]})
+        return _estimate(row)
+
+    def answer(self, question: str) -> Estimate:
+        """Return the estimate that a file of answers has for a question."""
+        [row] = (each for each in self.rows if each["question"] == question)
+        return _estimate(row)
+
+
+def _estimate(row: dict[str, str]) -> Estimate:
+    return Estimate.from_row({column: float(row[column]) for column in ROW_COLUMNS if row[column]})
 
 
 def findings(folder: Path) -> dict[str, Any]:
     """Return the estimates of each finding, by the name of its subject."""
-    violations, parts, help_in_war, monitoring, arming = (
+    violations, parts, help_in_war, monitoring, arming, treaty = (
         CommittedTable(folder / f"{name}.csv")
-        for name in ("violations", "parts", "help-in-war", "monitoring", "arming")
+        for name in ("violations", "parts", "help-in-war", "monitoring", "arming", "treaty")
     )
-    [war] = (row for row in CommittedTable(folder / "all-assumptions.csv").rows if row["quantity"] == "war")
     return {
-        "varied_war": {column: float(war[column]) for column in ("mean", "p05", "p95")},
+        "varied": _varied(folder),
         "violations": {key: _violation(violations, key) for key in VIOLATIONS},
         "parts": {
             label: parts.estimate(
@@ -83,7 +91,24 @@ def findings(folder: Path) -> dict[str, Any]:
         ],
         "monitored_survival": [_monitored_survival(monitoring, name) for name in MONITORING_CASES],
         "arming": _arming(arming),
+        "line_in_place": {key: treaty.estimate(key, case="line-in-place") for key in ("holds", "war")},
     }
+
+
+def _varied(folder: Path) -> dict[str, Estimate]:
+    """Return the partners' contribution, the risk of war and the change in attacks with all assumptions varied."""
+    over_sets = {
+        row["quantity"]: _estimate_over_sets(row)
+        for row in CommittedTable(folder / "all-assumptions.csv").rows
+        if row["quantity"] in ("contribution", "war")
+    }
+    answers = CommittedTable(folder / "all-assumptions-answers.csv")
+    return over_sets | {"attacks": answers.answer("all-assumptions.attacks-change")}
+
+
+def _estimate_over_sets(row: dict[str, str]) -> Estimate:
+    ends = {column: float(row[column]) for column in ("low", "high", "p05", "p95")}
+    return Estimate.from_row({"estimate": float(row["mean"]), **ends})
 
 
 def _violation(table: CommittedTable, key: str) -> dict[str, Any]:

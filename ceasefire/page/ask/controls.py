@@ -71,8 +71,8 @@ CONTROLS = {
 HINTS = {
     "response": "Snapback promises sanctions and arms, but no fighting. Collective defence is like NATO’s Article 5.",
     "partners": "Each partner’s chance of responding to a typical breach.",
-    "arrival_hours": "From any partner’s decision until its help arrives, on average. 36 hours is optimistic, "
-    "and Russia is assumed to disregard forces that take over 48.",
+    "arrival_hours": "From any partner’s decision until its help arrives, on average. 36 hours is optimistic. "
+    "In an attack, Russia is assumed to disregard forces that take over 48.",
     "us": "If left to Europe, the others respond without the US, also in the plan’s US step. "
     "US sensors still monitor.",
     "tempted": "How often a major attack pays. “Calibrated” fits past cease-fires.",
