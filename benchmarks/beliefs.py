@@ -6,8 +6,8 @@ The plan is run with three ranges at the default size, for five seeds. The direc
 (4,000 runs, another seed). The mean fitted survival is within 2.2 points of them at all six ends.
 
 The default outlook is compared with plain frequencies in the event logs of 8,000 runs with another seed. The comparison
-covers survival and direct war under the plan and ``article-5``, on days 30 and 90, with no major attack or one. The
-largest of the 16 differences is 1.1 standard errors.
+covers survival and direct war under the plan and collective defence, on days 30 and 90, with no major attack or one.
+With a single collective tier in place of the latter, the largest of the 16 differences is 1.1 standard errors.
 """
 
 from __future__ import annotations
@@ -41,7 +41,7 @@ RANGES = {
     "response.preagreed_mean_hours": "24..164",
     "endings.collapse_hours": "96..240",
 }
-FRAMEWORKS, DAYS, ATTACKS = ("multi-tier", "article-5"), (30, 90), (0, 1)
+FRAMEWORKS, DAYS, ATTACKS = ("multi-tier", "collective-defence"), (30, 90), (0, 1)
 FRESH_SEED, FITTED_SEEDS = 2, (1, 3, 4, 5, 6)
 
 

@@ -1,4 +1,4 @@
-"""Relations of the talks over random cases, with the switches of model version 13 on.
+"""Relations of the talks over random cases.
 
 Most cases value packages by a closed form: cease-fires whose fragility is a unit exponential, as the sides assume.
 """
@@ -43,7 +43,7 @@ from experiments.talks.terms import ceasefire
 from experiments.talks.worth import PackageValues
 
 SWITCHES = {"talks.consistent_expectations": 1, "response.by_measure": 1, "verification.updates_cases": 1}
-GUARANTEES = ("multi-tier", "multi-tier-europe", "collective-defence", "article-5", "ad-hoc")
+GUARANTEES = ("multi-tier", "multi-tier-europe", "collective-defence", "ad-hoc")
 TERMS = ("5", "15", "20", "30", "50")
 SIDE_ISSUES = ("deployment", "monitoring", "army", "reconstruction", "sanctions", "binding")
 CONCEDING = ("boulware", "linear", "conceder")
