@@ -62,9 +62,10 @@ def test_every_file_has_a_title_and_a_description():
 
 
 def test_a_copy_that_keeps_its_title_is_distinguished_by_its_name():
-    files = {"copy.toml": {"name": "mine", "title": "One collective tier"}}
-    study = compare_study(["copy.toml", "article-5"]).model_copy(update={"files": files})
-    assert point_titles(study) == ["One collective tier (mine)", "One collective tier (article-5)"]
+    title = "Collective defence, as in Article 5"
+    files = {"copy.toml": {"name": "mine", "title": title}}
+    study = compare_study(["copy.toml", "collective-defence"]).model_copy(update={"files": files})
+    assert point_titles(study) == [f"{title} (mine)", f"{title} (collective-defence)"]
 
 
 def test_the_empirical_distribution_counts_ties():
