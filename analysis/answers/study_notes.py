@@ -169,6 +169,10 @@ class StudyNotes(StudyFacts):
         exact_values = definitions(exact_value_note(key, each) for key, each in values.items())
         return [*exact_values, *unit_notes(label_of(key).unit for key in keys)]
 
+    def notes_on_quantity(self, key: str) -> list[Note]:
+        """Return the notes on a quantity that depend on the study."""
+        return []
+
     @property
     def survival_notes(self) -> list[Note]:
         """The notes for an answer that states survival."""

@@ -12,12 +12,12 @@ from analysis.answers.result import EstimateRow, Result
 from analysis.estimation.estimates import Estimate
 from analysis.figures.case_rows import Case
 from analysis.figures.colours import BLACK, Colour
-from analysis.talks.assumed_terms import assumed_effects_in
 from analysis.wording.notes import Note, Rank
 from analysis.wording.phrases import MONTE_CARLO, OVER_SETS
 from environment.support.formatting import BARE, between, format_percent, format_points, listed
 from environment.talks.packages import code_of, issue_of, options_of
-from environment.talks.sentences import package_sentence
+from environment.talks.sentences import assumed_effects, package_sentence
+from experiments.versioning.identity import SEMANTICS
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -178,7 +178,7 @@ class PackageResults(Result):
         if FLEXIBLE_RUSSIA in self.verdicts:
             brief += " A flexible Russia crosses red lines at a price."
         description = f"{package} {self.changed}" if self.changed else package
-        effects = assumed_effects_in(self.model_version, options_of(code_of(self.package)))
+        effects = assumed_effects(self.model_version or SEMANTICS, options_of(code_of(self.package)))
         warnings = [Note(sentence, Rank.WARNING) for sentence in effects]
         return [*warnings, description, Note(" ".join(method), brief=brief)]
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
-from environment.support.formatting import listed, who
+from environment.support.formatting import fixed, listed, who
 from environment.talks.packages import Option, issue_of, issues, red_lines
 
 type EventRecord = dict[str, Any]
@@ -33,20 +33,27 @@ def package_sentence(package: Mapping[str, str]) -> str:
     return "; ".join(parts)
 
 
-def assumed_effects(options: Iterable[Option] | None = None) -> list[str]:
-    """Return one sentence on the assumptions through which options move survival, or none if they declare none.
+def assumed_effects(
+    model_version: int, options: Iterable[Option] | None = None, style: Callable[..., str] = fixed
+) -> list[str]:
+    """Return one sentence on the assumptions through which options move survival in a model version, if any do.
 
-    The default is every option of every issue.
+    The default is every option of every issue. `style` formats the numbers, with the arguments of `fixed`.
     """
     if options is None:
         options = [option for issue in issues() for option in issue.options]
-    declared = [option for option in options if option.assumption]
+    version = str(model_version)
+    declared = [option for option in options if version in option.assumed_points]
     if not declared:
         return []
-    largest, *others = sorted(declared, key=lambda option: -abs(option.assumed_points))
-    size = f"alone, about {largest.assumed_points:+d} points of one-year survival in precomputed default runs"
+
+    def points(option: Option) -> str:
+        return style(option.assumed_points[version], 0, signed=True)
+
+    largest, *others = sorted(declared, key=lambda option: -abs(option.assumed_points[version]))
+    size = f"alone, about {points(largest)} points of one-year survival in precomputed default runs"
     clauses = [f"{largest.assumption} ({size})"]
-    clauses += [f"{option.assumption} ({option.assumed_points:+d})" for option in others]
+    clauses += [f"{option.assumption} ({points(option)})" for option in others]
     return [f"By assumption, {listed(clauses)}."]
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from itertools import cycle
 
-from analysis.talks.assumed_terms import assumed_effects_in
 from analysis.wording.limits import BROKEN_PROMISE
 from ceasefire.game.exercise import content, lessons
 from ceasefire.game.exercise.comparisons import SHOWN, level_words, ranked_rows, replayed_orders, survival_of
@@ -17,6 +16,7 @@ from ceasefire.game.replies import reply_with_guarantee
 from ceasefire.game.talks_game import ROUNDS
 from ceasefire.game.treaties import OPTIONS_ON_TABLE, RESPONSES
 from environment.support.formatting import counted, format_points, listed
+from environment.talks.sentences import assumed_effects
 
 HEADS = [LABELS[name] for name in SHOWN]
 AVERAGES = {"survival": "Lasts, on average", "war_risk": "Risk of direct war, on average"}
@@ -44,7 +44,7 @@ def debrief(facts: Facts, draft: Draft, play: Play, firm: bool) -> content.Debri
         _guarantees(facts, draft, play.seed, firm),
         signable_drafts(facts, play.seed, firm, draft),
     ]
-    effects = assumed_effects_in(facts.model_version, OPTIONS_ON_TABLE)
+    effects = assumed_effects(facts.model_version, OPTIONS_ON_TABLE)
     note = " ".join([*effects, LIMITS.format(hours=facts.arrival_hours)])
     return {"sections": sections, "lessons": [each._asdict() for each in found], "note": note}
 

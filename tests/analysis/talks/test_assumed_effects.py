@@ -3,6 +3,7 @@
 import json
 from dataclasses import replace
 from functools import cache
+from itertools import product
 from pathlib import Path
 
 import numpy as np
@@ -12,15 +13,16 @@ import ceasefire
 from analysis.estimation.arms import Arm
 from analysis.estimation.quantities import HOLDS, QUANTITIES
 from analysis.estimation.quantity_estimates import estimate_change
-from analysis.estimation.talks_quantities import SURVIVAL, TALKS_QUANTITIES
+from analysis.estimation.talks_quantities import SURVIVAL
 from analysis.talks.answer import answer_sentences
-from analysis.talks.assumed_terms import assumed_effects_in
+from environment.support.formatting import typeset
 from environment.talks.packages import GIVEN_ISSUES, code_of, issues, options_of, space
 from environment.talks.sentences import assumed_effects
 from experiments.talks.course import Course
 from experiments.talks.one_package import calibrated_runs
 from experiments.talks.setting import resolve_talks
 from experiments.talks.terms import ceasefire as scenario_of
+from experiments.versioning.identity import SELECTABLE, SEMANTICS
 from experiments.versioning.outdated import without_prose
 from tests.analysis.talks.test_talks_answer import DEAL, TABLE, meeting
 
@@ -34,12 +36,14 @@ OPTIONS = {
 }
 SETTLEMENT, RELIEF = OPTIONS["sequence=comprehensive"], OPTIONS["sanctions=phased"]
 CAP = OPTIONS["army=600"]
+EARLIER = [version for version in SELECTABLE if version >= 10]
+"""The earlier model versions in which terms scale the calibrated values. Version 9 replaces them."""
 
 
 def test_one_sentence_names_exactly_the_declared_terms_of_any_package():
     for code in np.random.default_rng(1).choice(space().codes, 50).tolist():
         options = options_of(code)
-        sentences = assumed_effects(options)
+        sentences = assumed_effects(SEMANTICS, options)
         named = [
             each for each in OPTIONS.values() if each.assumption and each.assumption in "".join(sentences)
         ]
@@ -48,18 +52,22 @@ def test_one_sentence_names_exactly_the_declared_terms_of_any_package():
 
 
 def test_the_largest_effect_comes_first_and_a_loss_has_its_sign():
-    gain = replace(RELIEF, assumption="relief rewards peace", assumed_points=5)
-    loss = replace(RELIEF, assumption="a cap weakens the defence", assumed_points=-8)
-    assert assumed_effects([gain, loss]) == [
+    gain = replace(RELIEF, assumption="relief rewards peace", assumed_points={"13": 9, "14": 5})
+    loss = replace(RELIEF, assumption="a cap weakens the defence", assumed_points={"13": -4, "14": -8})
+    assert assumed_effects(14, [gain, loss]) == [
         "By assumption, a cap weakens the defence (alone, about -8 points of one-year survival in precomputed "
         "default runs) and relief rewards peace (+5)."
+    ]
+    assert assumed_effects(13, [loss, gain], typeset) == [
+        "By assumption, relief rewards peace (alone, about +9 points of one-year survival in precomputed "
+        "default runs) and a cap weakens the defence (−4)."
     ]
 
 
 @pytest.mark.slow
 def test_a_package_that_cedes_land_credits_its_survival_to_the_assumed_settlement():
     result = ceasefire.evaluate_package("line=withdrawal, sequence=comprehensive", runs=8)
-    [sentence] = assumed_effects([SETTLEMENT])
+    [sentence] = assumed_effects(SEMANTICS, [SETTLEMENT])
     assert " ".join(str(result).split()).count(sentence) == 1
     assert result.to_dict()["answer"].endswith(sentence)
     cession = replace(result, package={**result.package, "sequence": "cease-fire"})
@@ -68,13 +76,19 @@ def test_a_package_that_cedes_land_credits_its_survival_to_the_assumed_settlemen
 
 def test_the_answer_about_a_deal_ends_with_its_assumed_effects():
     course = Course(meetings=[meeting(DEAL | {"sanctions": "phased"})])
-    assert answer_sentences(TABLE, course)[3:] == assumed_effects([RELIEF])
+    assert answer_sentences(TABLE, course)[3:] == assumed_effects(SEMANTICS, [RELIEF])
 
 
-@pytest.mark.parametrize(("model_version", "is_named"), [(None, True), (14, True), (13, False), (9, False)])
-def test_a_cap_on_the_army_is_named_from_model_version_14(model_version, is_named):
-    [sentence] = assumed_effects_in(model_version, [CAP, RELIEF])
-    assert RELIEF.assumption in sentence and (CAP.assumption in sentence) == is_named
+@pytest.mark.parametrize("model_version", [*EARLIER, SEMANTICS])
+def test_a_cap_on_the_army_is_named_from_model_version_14(model_version):
+    [sentence] = assumed_effects(model_version, [CAP, RELIEF])
+    assert RELIEF.assumption in sentence and (CAP.assumption in sentence) == (model_version >= 14)
+
+
+def test_terms_that_replace_the_calibrated_values_declare_no_effect():
+    for version in (*SELECTABLE, SEMANTICS):
+        terms = resolve_talks(settings={"model_version": version}).values["talks.terms"]
+        assert bool(assumed_effects(version)) == (terms == "scale")
 
 
 @pytest.mark.slow
@@ -84,32 +98,52 @@ def test_a_package_of_model_version_13_does_not_name_the_cap():
     assert CAP.assumption in " ".join(str(replace(earlier, model_version=None)).split())
 
 
-def test_the_findings_and_the_survival_of_deals_name_every_assumed_effect():
-    [sentence] = assumed_effects()
+def test_the_findings_name_every_assumed_effect():
+    [sentence] = assumed_effects(SEMANTICS, style=typeset)
     assert sentence in (ROOT / "docs/findings-further.md").read_text("utf-8")
-    assert sentence in TALKS_QUANTITIES[SURVIVAL].note
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("model_version", [13, SEMANTICS])
+def test_the_survival_of_deals_names_the_assumed_effects_of_its_model_version(model_version, tmp_path):
+    settings, quiet = {"model_version": model_version}, {"workers": 1, "progress": False, "figures": False}
+    results = ceasefire.sweep({"talks.pressure": [0, 1]}, tmp_path / "deals", settings, runs=2, **quiet)
+    [sentence] = assumed_effects(model_version)
+    notes = results.about(SURVIVAL).answer().notes
+    assert [note for note in notes if "By assumption" in note] == [sentence]
+    assert sentence not in results.about("agreed").answer().notes
 
 
 def test_a_declaration_outdates_no_published_result():
-    declared = {"delay_days": 90, "assumption": SETTLEMENT.assumption, "assumed_points": 11}
+    declared = {"delay_days": 90, "assumption": SETTLEMENT.assumption, "assumed_points": {"14": 11}}
     assert without_prose(declared) == without_prose({"delay_days": 90})
 
 
 @cache
-def runs_with(**words):
-    scenario = scenario_of(resolve_talks(), code_of(PLAN | words), {"scenario.days": 365.0})
+def runs_with(model_version, **words):
+    setting = resolve_talks(settings={"model_version": model_version})
+    scenario = scenario_of(setting, code_of(PLAN | words), {"scenario.days": 365.0})
     return Arm(calibrated_runs(scenario, seed=1, runs=2000))
 
 
+def declarations():
+    """Return every option in the current model version, and those with an assumption in the earlier ones too."""
+    assumed = [name for name, option in OPTIONS.items() if option.assumption]
+    return [*product([SEMANTICS], OPTIONS), *product(EARLIER, assumed)]
+
+
 @pytest.mark.long
-@pytest.mark.parametrize("name", OPTIONS)
-def test_an_option_declares_its_effect_if_it_moves_survival_by_more_than_about_three_points(name):
+@pytest.mark.parametrize(("version", "name"), declarations())
+def test_an_option_declares_its_effect_if_it_moves_survival_by_more_than_about_three_points(version, name):
     """The paired changes have 95% margins of up to 1.5 points. After a change of the model, correct issues.toml."""
     issue, option_name = name.split("=")
-    estimate = estimate_change(QUANTITIES[HOLDS], runs_with(**{issue: option_name}), runs_with())
+    estimate = estimate_change(
+        QUANTITIES[HOLDS], runs_with(version, **{issue: option_name}), runs_with(version)
+    )
     change = 100.0 * estimate.value
     option = OPTIONS[name]
-    if option.assumption:
-        assert change == pytest.approx(option.assumed_points, abs=1.5)
+    assert bool(option.assumption) == bool(option.assumed_points)
+    if points := option.assumed_points.get(str(version)):
+        assert change == pytest.approx(points, abs=1.5)
     else:
-        assert abs(change) < 3.5 and not option.assumed_points
+        assert abs(change) < 3.5
