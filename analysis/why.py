@@ -11,24 +11,23 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from analysis.answers.advice import advice_notes
 from analysis.answers.asking.chosen_cases import with_cases
 from analysis.answers.asking.leading_effect import CaseArm, LeadingEffect
 from analysis.answers.changes import ChangeResults
-from analysis.answers.quantity_results import QuantityResults
 from analysis.answers.reproduction import Reproduction
-from analysis.answers.why_results import WhyResults, label_of_switch
+from analysis.answers.why_exhibit import SwitchedEffects, effect_exhibit, label_of_switch
+from analysis.answers.why_results import WhyResults
 from analysis.documents.stored_answer.answer_files import store_answer
-from analysis.effects.mechanisms import DETERRENCE, NONE, attribute, mechanisms
+from analysis.effects.mechanisms import DETERRENCE, NONE, Mechanism, attribute, mechanisms
 from analysis.estimation.chosen_quantity import chosen_quantity, undeclared_outcomes
 from analysis.estimation.estimate_table import OWN, EstimateTable
 from analysis.estimation.event_counts import as_list
 from analysis.estimation.quantity_names import released_name
-from analysis.estimation.verdicts import Verdict
 from analysis.results import Results
 from analysis.storage.replays import groups_of
 from analysis.storage.results_folder import open_unchecked
 from analysis.storage.stored_tables import first_failure
+from analysis.wording.notes import Note
 from environment.errors import CeasefireError, RunFailed
 from environment.support.plain_values import plain, whole_number
 from environment.support.platforms import shell_join
@@ -87,27 +86,17 @@ def explain(
     baseline = baseline_named(baseline or "")
 
     # Find the effect to explain. Only a clear change needs further runs.
-    warnings = QuantityResults(experiment, quantity, baseline).caveats()
     effect = LeadingEffect.of(experiment, quantity, baseline)
     groups = _groups(results, effect)
     arguments = _WhyArguments(quantity=quantity, baseline=baseline, where=where, runs=runs)
     unexplained = WhyResults(
-        measure=effect.measure,
-        is_relative=effect.is_relative,
-        original=effect.change,
-        question=effect.question,
-        effect_sentence=effect.sentence(experiment.facts.opening),
-        other_changes=effect.other_changes(experiment),
-        notes=warnings,
-        settings=experiment.settings,
+        effects=SwitchedEffects(effect.measure, effect.is_relative, effect.change),
+        effect_exhibit=effect_exhibit(experiment, effect),
         reproduction=_reproduction(results, arguments),
-        verdict_clause=effect.finding,
-        course=effect.course,
         origin=experiment.origin,
     )
-    if effect.verdict is not Verdict.CHANGE:
-        advice = advice_notes(experiment, effect.judged, effect.small, effect.measure)
-        return replace(unexplained, notes=[*advice, *warnings]).titled(question)
+    if not effect.difference.is_change:
+        return unexplained.titled(question)
 
     # Choose the mechanisms that can be switched off, and run the effect's cases without each.
     group_settings = [_settings_of(group) for group in groups.values()]
@@ -118,11 +107,7 @@ def explain(
         if key == DETERRENCE or not obstacle:
             tested_keys.append(key)
         else:
-            notes.append(f"The assumption that {mechanism.phrase} is not tested, because {obstacle}.")
-    untestable = [
-        mechanism.phrase for mechanism in mechanisms().values() if mechanism.defeated_by(group_settings)
-    ]
-    unexplained = replace(unexplained, untestable=untestable)
+            notes.append(_untested_note(mechanism, obstacle, group_settings))
     switch_study = _switch_study(
         results,
         effect,
@@ -130,6 +115,7 @@ def explain(
         tested_keys,
         runs=runs or _enough_runs(effect),
         command=_command(results, arguments),
+        title=unexplained.effect_exhibit.question,
     )
     explained_folder = _original(results).source.folder
     if RESULTS.resolve().is_relative_to(explained_folder.resolve()):
@@ -146,15 +132,23 @@ def explain(
             with_question(switch_study, question), workers=workers, progress=progress
         ) as folder:
             runs_by_switch = _runs_by_switch(_estimates_of(folder), effect, groups, tested_keys)
+            attribution = attribute(effect.measure, runs_by_switch, effect.is_relative)
             explanation = replace(
                 unexplained,
-                attribution=attribute(effect.measure, runs_by_switch, effect.is_relative),
-                runs=switch_study.runs,
+                effects=replace(unexplained.effects, attribution=attribution, runs=switch_study.runs),
+                effect_exhibit=unexplained.effect_exhibit.with_notes(notes),
                 folder=folder,
-                notes=notes + warnings,
             ).titled(question)
             store_answer(folder, explanation)
     return explanation
+
+
+def _untested_note(mechanism: Mechanism, obstacle: str, cases: Sequence[Mapping[str, Any]]) -> Note:
+    """Return why a mechanism is not tested. Only the full form names the key with which its switch fails."""
+    opening = f"The assumption that {mechanism.phrase} is not tested, because"
+    setting = mechanism.defeated_by(cases)
+    reason = "its switch does not work in these cases" if setting and setting in obstacle else obstacle
+    return Note(f"{opening} {obstacle}.", brief=f"{opening} {reason}.")
 
 
 def _runs_by_switch(
@@ -241,6 +235,7 @@ def _switch_study(
     tested_keys: Sequence[str],
     runs: int,
     command: str,
+    title: str,
 ) -> Study:
     """Return the study that runs an effect's scenarios with all mechanisms, and then without each tested one.
 
@@ -264,7 +259,7 @@ def _switch_study(
     fields = original.model_dump(include={"scenario", "seed", "fixed_parameters"})
     fields |= {
         "name": WHY,
-        "question": effect.question,
+        "question": title,
         "runs": runs,
         "named": {"case": cases},
         "quantity": quantity,

@@ -106,6 +106,13 @@ class Exhibit(BaseAnswer):
         boxed = [*self.warnings, *self.also, *self.rests_on, *self.caveats, self.source]
         return [line for line in (*boxed, *self.advice, *self.method) if line]
 
+    @property
+    def conditions(self) -> list[str]:
+        """The warnings, and then the labelled assumptions and settings, which a chart and its caption repeat."""
+        rests_on = f"Rests on: {' '.join(self.rests_on)}" if self.rests_on else ""
+        given = f"Given: {'; '.join(self.given)}." if self.given else ""
+        return [line for line in (*self.warnings, rests_on, given) if line]
+
     def with_notes(self, notes: Iterable[str]) -> Self:
         """Return the exhibit with further notes, each in the part for its rank. Plain text is a caveat.
 

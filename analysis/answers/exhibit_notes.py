@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_table import Bracket, ExhibitTable, StackedTable
+from analysis.answers.study_facts import ASSUMPTION_SETS
 from analysis.answers.without_effect import as_simulated
 from analysis.effects.factorial import Factorial
 from analysis.estimation.arms import YEAR
@@ -64,6 +65,7 @@ def exhibit_of(
     facts = experiment.facts
     is_of_baseline = all(factorial.measure.selection.arm for factorial in factorials) and factorials
     size = facts.size if facts.calibrated else facts.size_and_basis
+    varies_all = facts.sets == ASSUMPTION_SETS
     exhibit = Exhibit(
         question=question,
         results=results,
@@ -71,7 +73,7 @@ def exhibit_of(
         rows=table.rows,
         also=also,
         given=given_lines(experiment),
-        source=table.source("" if is_of_baseline else facts.only_subject, size),
+        source=table.source("" if is_of_baseline else facts.only_subject, size, varies_all),
     )
     notes = [*answer_notes(experiment, *factorials), *table_notes(experiment, table)]
     return exhibit.with_notes([*notes, *method_notes(experiment, *factorials)])
@@ -171,7 +173,7 @@ def table_notes(experiment: Experiment, table: ExhibitTable | StackedTable) -> l
         )
         if any(0 < change.runs < HEADLINE_RUNS for change in changes):
             notes.append(Note(f"The ends of the ranges are rough below {HEADLINE_RUNS:,} runs."))
-    elif facts.has_ranges and changes:
+    elif facts.has_ranges and table.has_ranges and changes:
         notes.append(
             Note("The intervals leave out the given ranges, whose effect these runs cannot tell from noise.")
         )

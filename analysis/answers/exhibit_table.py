@@ -75,6 +75,8 @@ class ExhibitTable:
         At most two more columns.
     has_ranges
         Whether the runs have enough parameter sets for 90% ranges.
+    difference_head
+        The heading of the differences, if they are not in the unit of the levels.
     only_level
         The level of a table that has no differences. Its interval takes their place.
     """
@@ -85,6 +87,7 @@ class ExhibitTable:
     cases: Sequence[Row]
     further: Sequence[Column] = ()
     has_ranges: bool = True
+    difference_head: str = ""
     only_level: Estimate | None = None
 
     @cached_property
@@ -124,7 +127,9 @@ class ExhibitTable:
             has_bracket = self.only_level and self.bracket is not Bracket.NONE
             heads.append(f"{head}\n({self.bracket.value})" if has_bracket else head)
         if self._differences:
-            name = "difference, points" if self.numbers.is_in_points else "difference"
+            name = self.difference_head or (
+                "difference, points" if self.numbers.is_in_points else "difference"
+            )
             heads.append(name if self.bracket is Bracket.NONE else f"{name}\n({self.bracket.value})")
         return [*heads, *(filled(column.head, HEAD_LETTERS) for column in self.further)]
 
@@ -165,11 +170,13 @@ class ExhibitTable:
             cell = f"{cell} ({numbers.span(low, high)})"
         return f"{cell}, {word}" if word else cell
 
-    def source(self, subject: str, size: str) -> str:
+    def source(self, subject: str, size: str, varies_all: bool = False) -> str:
         """Return the line "Source" for a `subject` ("the plan", or empty) and a `size` ("2,000 runs, seed 1")."""
         simulation = f"Simulation of {subject}" if subject else "Simulation"
         sentences = [f"{simulation} ({size}), not a forecast."]
-        if self.bracket in OMISSIONS:
+        if varies_all and self.bracket is Bracket.RANGE:
+            sentences.append("The ranges are over all assumptions.")
+        elif self.bracket in OMISSIONS:
             sentences.append(OMISSIONS[self.bracket])
         if self._differences and self.level_head:
             sentences.append("Differences are taken before rounding.")
@@ -186,6 +193,7 @@ class StackedTable:
             (table for table in self._tables if table.bracket is not Bracket.NONE), self._tables[0]
         )
         self.bracket = self._leading.bracket
+        self.has_ranges = any(table.has_ranges for table in tables)
         self.cases = [row for table in self._tables for row in table.cases]
 
     @property
@@ -207,9 +215,9 @@ class StackedTable:
                 rows.append([quantity, row.label, table.level_cell(row), difference])
         return rows
 
-    def source(self, subject: str, size: str) -> str:
+    def source(self, subject: str, size: str, varies_all: bool = False) -> str:
         """Return the line "Source"; see `ExhibitTable.source`."""
-        return self._leading.source(subject, size)
+        return self._leading.source(subject, size, varies_all)
 
 
 def _has_range(difference: Difference) -> bool:

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 from statistics import fmean
-from typing import NamedTuple
+from typing import NamedTuple, Protocol
 
 from analysis.answers.asking.experiment import Experiment
-from analysis.answers.case_table import TableCase
 from analysis.answers.exhibit_table import Column
 from analysis.answers.exports.number_rows import NumberRow, change_rows, level_rows
 from analysis.effects.factorial import Effect, Factorial, Place
 from analysis.estimation.quantities import RISKS
+from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import Difference
 from analysis.estimation.vocabulary import Measure
 from analysis.wording.number_format import NumberFormat
@@ -30,6 +30,13 @@ KINDS = {
 LABELS = {ATTACKS: "major attacks", **KINDS, VIOLENCE: "violence as a share of open war"}
 MOST_LINES = 3
 MOST_COLUMNS = 2
+
+
+class HasLevel(Protocol):
+    """A row of a table, in which any quantity can be looked up."""
+
+    def level(self, factorial: Factorial) -> Estimate:
+        """Return a quantity in this row."""
 
 
 class CasePair(NamedTuple):
@@ -163,7 +170,7 @@ class OtherOutcomes:
             return [self._risk, COST]
         return names
 
-    def columns(self, cases: Sequence[TableCase]) -> list[Column]:
+    def columns(self, cases: Sequence[HasLevel]) -> list[Column]:
         """Return the levels of at most two outcomes in some cases."""
         columns = []
         for name in self._column_names:

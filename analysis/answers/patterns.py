@@ -33,6 +33,21 @@ class Pattern(Enum):
     ASSUMPTIONS = (
         "With all {count} assumptions varied, the difference averages {difference} (90% range {span})."
     )
+    THRESHOLD = "If {setting} is {value} (95% interval: {interval}), {quantity} is {goal}."
+    TARGET_MET = "At {count} tested values of {setting} ({start} to {end}), {quantity} is {goal}."
+    SWITCH = "If {switch}, the difference is {after} instead of {before} (share removed: {share})."
+    SWITCH_UNCLEAR = "If {switch}, the difference does not clearly change ({before} and {after})."
+    LEADER = "Over the given ranges{others}, {quantity} depends most on {setting}."
+    NO_LEADER = "Over the given ranges{others}, no single setting clearly matters most for {quantity}."
+    SHARES_OF_SETS = (
+        "It is above +{margin} points in {helped} of the parameter sets, and below -{limit} in {harmed}."
+    )
+    HIGHER = "Compared with {start}{others}, {quantity} is higher {end} ({after} against {before})."
+    LOWER = "Compared with {start}{others}, {quantity} is lower {end} ({after} against {before})."
+    ALIKE = "Compared with {start}{others}, {quantity} is about the same {end} ({level})."
+    UNDECIDED = (
+        "Compared with {start}{others}, {quantity} is not clearly different {end} ({after} against {before})."
+    )
 
     def line(self, **gaps: str) -> str:
         """Return the sentence with its gaps filled.
@@ -59,17 +74,57 @@ def change_line(
     """
     start, end = _with_one_unit(*values)
     before, after = levels
-    listed_others = "; ".join(f"{label}: {value}" for label, value in (others or {}).items())
     return _pattern_for(difference).line(
         setting=setting,
         start=start,
         end=end,
-        others=f" ({listed_others})" if others else "",
+        others=in_brackets(others or {}),
         quantity=quantity,
         before=numbers.level(before),
         after=numbers.with_unit(after),
         level=numbers.with_unit(before),
     )
+
+
+def parts_line(
+    *,
+    quantity: str,
+    start: str,
+    end: str,
+    levels: tuple[float, float],
+    difference: Difference,
+    numbers: NumberFormat,
+    others: Mapping[str, str],
+) -> str:
+    """Return the line on two parts of a quantity, such as the `start` "month 1" and the `end` "in month 12"."""
+    patterns = {
+        Pattern.RAISES: Pattern.HIGHER,
+        Pattern.LOWERS: Pattern.LOWER,
+        Pattern.SAME: Pattern.ALIKE,
+        Pattern.UNCLEAR: Pattern.UNDECIDED,
+    }
+    before, after = levels
+    return patterns[_pattern_for(difference)].line(
+        start=start,
+        end=end,
+        others=in_brackets(others),
+        quantity=quantity,
+        before=numbers.with_unit(before),
+        after=numbers.level(after),
+        level=numbers.with_unit(before),
+    )
+
+
+def ranking_line(quantity: str, leader: str, others: Mapping[str, str]) -> str:
+    """Return the line on the setting that matters most for a quantity. The `leader` is empty if none clearly does."""
+    pattern = Pattern.LEADER if leader else Pattern.NO_LEADER
+    return pattern.line(quantity=quantity, setting=leader, others=in_brackets(others))
+
+
+def in_brackets(others: Mapping[str, str]) -> str:
+    """Return the gap `others`, given the value of each other factor by its label."""
+    listed_others = "; ".join(f"{label}: {value}" for label, value in others.items())
+    return f" ({listed_others})" if others else ""
 
 
 def _with_one_unit(start: str, end: str) -> tuple[str, str]:

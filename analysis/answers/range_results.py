@@ -4,37 +4,33 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING
 
 import pandas as pd
 
-from analysis.answers.advice import advice_notes
-from analysis.answers.answer import Answer
 from analysis.answers.asking.experiment import Experiment
-from analysis.answers.cases import Cases
+from analysis.answers.exhibit import Exhibit
 from analysis.answers.exports.number_rows import NumberRow
 from analysis.answers.exports.tidy import MAIN, factors, selections
+from analysis.answers.range_exhibit import RangeExhibit
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.study_notes import StudyNotes
-from analysis.answers.without_effect import as_simulated
-from analysis.estimation.estimate_table import CONTRIBUTION, OWN, UKRAINE_ALONE, NotRecorded
+from analysis.effects.factorial import Factorial
+from analysis.estimation.estimate_table import UKRAINE_ALONE, NotRecorded
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import WAR
-from analysis.estimation.range_effects import FEWEST_RUNS, MOST_RANGES, RangeEffect, range_effects
-from analysis.estimation.verdicts import SmallAmount, Verdict, is_change, verdict_of
+from analysis.estimation.range_effects import RangeEffect, range_effects
+from analysis.estimation.verdicts import Verdict
 from analysis.estimation.vocabulary import Measure
 from analysis.figures.case_rows import Case, End
 from analysis.figures.colours import GREY, Colour
 from analysis.storage.results_folder import ResultsFolder
-from analysis.wording import phrases
-from analysis.wording.assumptions import assuming_briefly
-from analysis.wording.notes import GOOD_FAITH, NO_FORECAST, Note, definitions, quantity_notes
-from analysis.wording.phrases import capital
-from analysis.wording.setting_words import describe_setup, setting_label, setting_name, value_words
+from analysis.wording.phrases import MONTE_CARLO
+from analysis.wording.setting_words import setting_label, value_words
 from environment.errors import BadInput
-from environment.support.formatting import BARE, between, format_percent, told_apart
 from environment.support.plain_values import whole_number
 from experiments.settings.ranges import ends_of
 
@@ -56,9 +52,6 @@ COLUMNS = (
     "mc_error",
     "clear",
 )
-MOST_DESCRIBED = 2
-"""The largest number of ranges whose change gets a sentence of its own."""
-MOST_SENTENCES = 3
 
 
 class RangeResults(Result):
@@ -80,7 +73,7 @@ class RangeResults(Result):
     >>> import ceasefire
     >>> results = ceasefire.compare(reliability=ceasefire.between(0.15, 0.6), runs=8, days=30, workers=1)
     >>> ranking = results.what_matters()
-    >>> ranking.answer().sentences
+    >>> ranking.answer().warnings
     ['At least 400 runs are needed to tell which range matters.']
     """
 
@@ -139,35 +132,19 @@ class RangeResults(Result):
             arm=arm,
         )
 
-    def answer(self) -> Answer:
-        """Return the finding, a table with one row per range, and its notes."""
-        question = "Which of the uncertain assumptions matters most?"
-        if not self.effects:
-            return Answer(question, [f"{capital(self.finding())}."], settings=self.settings)
-        heads = [
-            "assumption (90% range)",
-            "at its\nlow end",
-            "at its\nhigh end",
-            self._change_head,
-        ]
-        rows = [self._table_row(effect) for effect in self.effects]
-        good_faith_note = "" if self.facts.given_bad_faith[self.point] else GOOD_FAITH
-        notes = [*self.notes(), *self.facts.limit_notes, good_faith_note, NO_FORECAST]
-        notes += self._advice()
-        return Answer(
-            question,
-            sentences=self.sentences(),
-            heads=heads,
-            rows=rows,
-            notes=notes,
-            settings=self.settings,
-            numbers=self.numbers,
-        )
+    @property
+    def _exhibit(self) -> RangeExhibit:
+        experiment = Experiment.of(self.facts)
+        factorial = Factorial(experiment.layout, self.measure)
+        return RangeExhibit(experiment, factorial, self.point, self.ranges, self.effects)
 
-    def _table_row(self, effect: RangeEffect) -> list[str]:
-        span = " to ".join(self.ends(effect))
-        at_low, at_high = self.levels(effect)
-        return [f"{setting_label(effect.key)} ({span})", at_low, at_high, self.change(effect)]
+    def answer(self) -> Exhibit:
+        """Return the range that matters most, with a table of the quantity at both ends of each."""
+        return replace(self._exhibit.exhibit(), numbers=self.numbers)
+
+    def finding(self) -> str:
+        """Return the first line of the result, which is also the title of the chart."""
+        return self._exhibit.results[0]
 
     def numbers(self) -> Iterator[NumberRow]:
         """Yield the quantity at both ends of each range, and the change between them."""
@@ -220,18 +197,19 @@ class RangeResults(Result):
         """
         from analysis.figures.case_chart import plot_cases
 
-        cases = list(self.cases.cases.values())
-        notes = [*self.notes(), *assuming_briefly(self._fixed_settings)]
+        exhibit = self._exhibit
+        answer = exhibit.exhibit()
+        notes = [f"Brackets: simultaneous {MONTE_CARLO}s.", *answer.conditions]
         measure = self.measure.for_chart
-        name = (measure.noun if measure.is_survival else self._noun).removeprefix("the ")
+        name = measure.noun.removeprefix("the ")
         axis_labels = {"share": name, "change": f"{name}, percentage points", "amount": self.measure.axis}
         return plot_cases(
             ax,
-            cases,
-            finding=self.finding(),
+            [self._case(effect, exhibit) for effect in self.effects],
+            finding=answer.results[0],
             axis_label=axis_labels[self.measure.kind],
             notes=notes,
-            heads=[capital(self._change_head)],
+            heads=["Difference" if measure.kind == "amount" else "Difference,\npercentage points"],
             scale=self.measure.kind,
             bounds=self.measure.bounds,
             includes_zero=measure.starts_at_zero,
@@ -257,207 +235,21 @@ class RangeResults(Result):
         reproduction.remark = f"{call} then gives this table."
         return reproduction
 
-    @property
-    def wording(self) -> StudyNotes:
-        """The `facts` of the study, under their released name."""
-        return self.facts
-
-    @cached_property
-    def cases(self) -> Cases[int]:
-        """The ranges by their place in `effects`, compared by the size of their change."""
-        return Cases(
-            cases={rank: self._case(effect) for rank, effect in enumerate(self.effects)},
-            difference=self._between_effects,
-            order="largest",
-            small=self._small,
-        )
-
-    @cached_property
-    def _small(self) -> SmallAmount:
-        """The size below which a change over a range counts as small."""
-        _, baseline, arm = self.measure.selection
-        level = self.facts.table.get(self.measure.quantity.key, self.point, arm=baseline or arm)
-        return self.measure.small_amount(level.value)
-
-    def _is_change(self, effect: RangeEffect) -> bool:
-        return is_change(effect.change, self._small)
-
-    def _advice(self) -> list[Note]:
-        """Return any advice on the runs needed to decide the largest change or, if it is clear, whether it leads."""
-        difference = self.effects[0].change
-        if self._is_change(self.effects[0]) and self.cases.rivals:
-            difference = self.cases.lead(0, self.cases.rivals[0])
-        return advice_notes(Experiment.of(self.facts), difference, self._small, self.measure)
-
-    def _between_effects(self, first: int, second: int) -> Estimate:
-        return self.effects[first].minus(self.effects[second])
-
-    def _case(self, effect: RangeEffect) -> Case:
-        at_low, at_high = self.levels(effect)
+    def _case(self, effect: RangeEffect, exhibit: RangeExhibit) -> Case:
+        """Return a range as a row of the chart."""
+        difference = exhibit.difference(effect)
         low_end, high_end = self.ends(effect)
         colour = Colour.HARM if self.measure.selection.key == WAR else Colour.PLAN
         return Case(
             setting_label(effect.key),
             effect.change,
-            beside=[self.change(effect)],
-            colour=colour if self._is_change(effect) else GREY,
-            hollow=verdict_of(effect.change, self._small) is Verdict.UNDECIDED,
+            beside=[exhibit.table.difference_cell(difference)],
+            colour=colour if difference.is_change else GREY,
+            hollow=difference.verdict is Verdict.UNDECIDED,
             arrow=(
-                End(effect.at_low, at_low, f"at {low_end}"),
-                End(effect.at_high, at_high, f"at {high_end}"),
+                End(effect.at_low, exhibit.numbers.level(effect.at_low), f"at {low_end}"),
+                End(effect.at_high, exhibit.numbers.level(effect.at_high), f"at {high_end}"),
             ),
-        )
-
-    @property
-    def settings(self) -> str:
-        """The study's settings and the ranges, in words."""
-        study = self.facts.study
-        settings = {**as_simulated(study).settings, **self.ranges}
-        return describe_setup(settings, study.scenario)
-
-    @property
-    def _fixed_settings(self) -> str:
-        study = self.facts.study
-        fixed = {
-            key: value
-            for key, value in as_simulated(study).settings.items()
-            if key not in self.ranges or key.startswith("schedule.")
-        }
-        return describe_setup(fixed, study.scenario)
-
-    @property
-    def _noun(self) -> str:
-        is_contribution = self.measure.selection == (self.facts.table.survival, UKRAINE_ALONE, OWN)
-        return f"the {CONTRIBUTION}" if is_contribution else self.measure.noun
-
-    @property
-    def _is_survival(self) -> bool:
-        return self.measure.selection == (self.facts.table.survival, "", OWN)
-
-    @property
-    def _change_head(self) -> str:
-        return "change" if self.measure.kind == "amount" else "change,\npercentage points"
-
-    @cached_property
-    def _digits(self) -> int:
-        """The decimals of the quantity at the ends of the ranges. A change has one more."""
-        if self.measure.kind != "amount":
-            return min(self.measure.quantity.digits, 1) if self.measure.quantity.percent else 0
-        levels: list[float] = []
-        for effect in self.effects:
-            levels += [effect.at_low, effect.at_high]
-        return max(self.measure.digits(levels) - 1, 0)
-
-    def _subject(self) -> str:
-        """Return the quantity in words, followed by the design point unless the quantity is a baseline's."""
-        point_phrase = self.facts.at(self.point)
-        if "framework" not in self.facts.table.parameters:
-            point_phrase = f"under {self.facts.subject(self.point)} ({point_phrase})"
-        if self.measure.selection.arm:
-            return self._noun
-        return f"{self._noun} {point_phrase}"
-
-    def finding(self) -> str:
-        """Return the main finding as a clause; it is also the title of the chart."""
-        if len(self.ranges) > MOST_RANGES:
-            return f"at most {MOST_RANGES} ranges can be ranked"
-        if not self.effects:
-            return f"at least {FEWEST_RUNS} runs are needed to tell which range matters"
-        subject = self._subject()
-        first, *others = self.effects
-        if not others and self._is_change(first):
-            return f"{subject} depends on {setting_name(first.key)}"
-        if not others:
-            return f"{phrases.trend(subject, first.change, self._small)} with {setting_name(first.key)}"
-        if not any(map(self._is_change, self.effects)):
-            changes = [effect.change for effect in self.effects]
-            return phrases.none_of(changes, "range", f"changes {subject}", self._small)
-        if not self._is_decided:
-            return f"these runs cannot tell which range matters most for {subject}"
-        if not self.cases.rivals:
-            return f"{subject} depends most on {setting_name(first.key)}"
-        both = f"{setting_name(first.key)} and {setting_name(others[0].key)}"
-        tie = self.cases.tie(0, 1, "the two effects")
-        if len(others) > 1:
-            return f"{subject} depends most on {both}; {tie}"
-        return f"{subject} depends on both {both}; {tie}"
-
-    @property
-    def _is_decided(self) -> bool:
-        """Whether there is no rival range, or the runs show one or two that matter most."""
-        if len(self.effects) < 2:
-            return True
-        first, second, *_ = self.effects
-        if not self._is_change(first):
-            return False
-        if not self.cases.rivals:
-            return True
-        only_second_is_tied = self.cases.rivals == [1]
-        return self._is_change(second) and only_second_is_tied
-
-    def sentences(self) -> list[str]:
-        """Return the finding, and the two largest changes that are clear."""
-        sentences = [self._finding_sentence()]
-        clear_effects = [effect for effect in self.effects if self._is_change(effect)]
-        other_effects = [effect for effect in self.effects if not self._is_change(effect)]
-        subject = "Survival" if self._is_survival else capital(self._noun)
-        for effect in clear_effects[:MOST_DESCRIBED]:
-            low, high = self.ends(effect)
-            clause = self._change_clause(subject, effect)
-            sentences.append(f"{clause} as {setting_name(effect.key)} goes from {low} to {high}.")
-            subject = "It"
-        if other_effects and clear_effects:
-            sentences.append(self._other_ranges_sentence(other_effects))
-        elif other_effects:  # the finding already says that no change is clear
-            sentences.append(self._levels_sentence(other_effects[0]))
-        return sentences[:MOST_SENTENCES]
-
-    def _finding_sentence(self) -> str:
-        finding = self.finding()
-        if not self._is_decided:
-            return f"{capital(finding)}."
-        if len(self.effects) > 1:
-            return f"In the model and over the given ranges, {finding}."
-        return f"In the model, {finding}."
-
-    def _other_ranges_sentence(self, effects: list[RangeEffect]) -> str:
-        """Return a sentence on the ranges whose effects are small or undecided."""
-        if len(effects) == 1:
-            trend = phrases.trend("it", effects[0].change, self._small)
-            return f"{capital(trend)} over the range of {setting_name(effects[0].key)}."
-        changes = [effect.change for effect in effects]
-        clause = phrases.none_of(changes, "other range", "changes it", self._small)
-        return f"{capital(clause)}."
-
-    def _levels_sentence(self, effect: RangeEffect) -> str:
-        at_low, at_high = self.levels(effect)
-        levels = phrases.both_levels(at_low, at_high, self.measure.unit.removesuffix("%"))
-        return f"At the two ends of the range of {setting_name(effect.key)}, the estimates are {levels}."
-
-    def _change_clause(self, subject: str, effect: RangeEffect) -> str:
-        """Return a clause on a clear change between the ends of a range."""
-        if self._is_survival:
-            return phrases.change(subject, effect.at_low, effect.at_high, effect.change)
-        start, end = self.levels(effect)
-        unit = self.measure.unit.removesuffix("%")  # the levels already have any per cent sign
-        if start == end:
-            return f"{subject} stays near {start}{unit}"
-        return f"{subject} {phrases.direction(effect.change)} from {start} to {end}{unit}"
-
-    def notes(self) -> list[str]:
-        """Return the notes on the method, and the caveats of the frameworks."""
-        return [*self.method_notes(), *quantity_notes(self.measure), *self.facts.caveats]
-
-    def method_notes(self) -> list[Note]:
-        """Return the notes on the values and on their intervals."""
-        values = self.measure.axis if self.measure.kind == "amount" else self._noun
-        runs = len(self.facts.table.points[self.point].arms[OWN])
-        return definitions(
-            [
-                f"Values: {values}, fitted to {runs:,} runs (seed {self.facts.study.seed}) and averaged over "
-                "all else that is uncertain.",
-                "Brackets: simultaneous 95% Monte Carlo intervals.",
-            ]
         )
 
     def end_values(self, effect: RangeEffect) -> Sequence[float]:
@@ -467,21 +259,6 @@ class RangeResults(Result):
     def ends(self, effect: RangeEffect) -> list[str]:
         """Return both ends of a range with their unit."""
         return [value_words(effect.key, end) for end in self.end_values(effect)]
-
-    def levels(self, effect: RangeEffect) -> tuple[str, str]:
-        """Return the quantity at both ends of a range as text."""
-        style = format_percent if self.measure.kind == "share" else self.measure.number
-        return told_apart(effect.at_low, effect.at_high, self._digits, style)
-
-    def change(self, effect: RangeEffect) -> str:
-        """Return the change over a range with its interval; for a share, in percentage points."""
-        change = effect.change
-        digits = self._digits + 1
-        size = self.measure.number(change.value, digits, signed=True)
-        if not change.error:
-            return size
-        interval = between(change.low, change.high, digits, BARE, self.measure.number)
-        return f"{size} ({interval})" if interval else size
 
 
 def ranged_points(facts: StudyNotes) -> Mapping[int, dict[str, str]]:

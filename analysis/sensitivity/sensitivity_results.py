@@ -4,17 +4,19 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING
 
 import pandas as pd
 
-from analysis.answers.answer import Answer
-from analysis.answers.caveats import study_caveats
+from analysis.answers.exhibit import Exhibit
+from analysis.answers.exhibit_table import Bracket
 from analysis.answers.exports.number_rows import NumberRow
+from analysis.answers.patterns import in_brackets, ranking_line
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
-from analysis.answers.without_effect import as_simulated, study_notes
+from analysis.answers.stated_effects import MOST_LINES
 from analysis.effects.factorial import Factor
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.vocabulary import Measure
@@ -22,14 +24,20 @@ from analysis.figures.factor_chart import FactorChart
 from analysis.formats.tables import Table, caption_text, text_table
 from analysis.sensitivity.any_quantity import ParameterRanking, Status, stored_rankings
 from analysis.sensitivity.drivers import WIDEST_INTERVAL
+from analysis.sensitivity.sample_exhibit import (
+    LARGER_SAMPLE,
+    bracketed,
+    chart_notes,
+    grid_values,
+    sample_exhibit,
+)
 from analysis.storage.results_folder import ResultsFolder
-from analysis.wording.assumptions import assuming, assuming_briefly
-from analysis.wording.labels import framework_subject
-from analysis.wording.limits import failure_notes
-from analysis.wording.notes import NO_FORECAST, definitions, quantity_notes
+from analysis.wording.notes import Note, Rank, quantity_notes
+from analysis.wording.number_format import NumberFormat
 from analysis.wording.phrases import capital
-from analysis.wording.setting_words import describe_study, setting_label, setting_name, value_words
-from environment.support.formatting import BARE, PARENTHESES, between, counted, fixed, listed
+from analysis.wording.rests_on import rests_on
+from analysis.wording.setting_words import setting_label, setting_name
+from environment.support.formatting import listed
 from experiments.storage.old_formats import origin_of
 
 if TYPE_CHECKING:
@@ -37,8 +45,8 @@ if TYPE_CHECKING:
 
     from analysis.figures.axes import ChartAxes
 
-MOST_PARAMETERS, MOST_CASES = 10, 4
-"""The parameters that are printed and plotted, and the values of a grid that get a sentence."""
+MOST_PARAMETERS = 10
+"""The parameters that are printed and plotted."""
 STACKED_LETTERS = 18
 INDICES = {
     "sobol": {"total": "total index", "first": "first order"},
@@ -113,30 +121,20 @@ class SensitivityResults(Result):
         rows = self.tidy().set_index([*self._study.parameters, "parameter"])
         return rows.loc[rows["index"] == self._main, ["estimate", "low", "high"]]
 
-    def answer(self) -> Answer:
+    def answer(self) -> Exhibit:
         """Return the strongest parameter at each value of the grid, or why the runs cannot name it."""
-        first, *others = (
-            self._finding(case, with_size=True) for case in range(min(len(self._grid), MOST_CASES))
+        cases = range(len(self._grid))
+        heads, rows = self._cells(self._keys[:MOST_PARAMETERS])
+        exhibit = sample_exhibit(
+            self._study,
+            self._stored.failed,
+            question=capital(f"{self._measure.for_chart.noun}, by the sampled parameters"),
+            results=[self._finding(case) for case in cases[:MOST_LINES]],
+            heads=heads,
+            rows=rows,
         )
-        opening = f"In the model and over the sampled ranges, {first}"
-        sentences = [f"{opening if self.statuses[0] in ('clear', 'tied') else capital(first)}."]
-        sentences += [f"{capital(finding)}." for finding in others]
-        if len(self._grid) > MOST_CASES:
-            sentences.append(f"The table has all {len(self._grid)} cases.")
-        if "too few runs" in self.statuses or self._is_rough:
-            sentences += ["The runs are too few for precise indices."] if self._is_rough else []
-            sentences.append("A larger sample, with more runs at each point, would narrow the intervals.")
-        table = self._table(self._keys[:MOST_PARAMETERS])
-        question = f"Which parameters does {self._measure.noun} depend on most?"
-        return Answer(
-            question,
-            sentences,
-            table.heads,
-            table.body,
-            self._notes("Brackets"),
-            self._settings,
-            numbers=self._numbers,
-        )
+        notes = [*map(self._status_note, cases), *self._notes()]
+        return replace(exhibit.with_notes(notes), numbers=self._numbers)
 
     def _numbers(self) -> Iterator[NumberRow]:
         """Yield every index of each parameter."""
@@ -170,7 +168,7 @@ class SensitivityResults(Result):
 
         if plain:
             return plot_chart(self._chart, ax)
-        notes = [*assuming_briefly(self._settings), *self._notes("Bars"), *self._chart.notes()]
+        notes = [DEFINITIONS[self._sample.method], *chart_notes(self.answer()), *self._chart.notes()]
         return plot_chart(self._chart, ax, self._finding(0), notes)
 
     def caption(self, *, paired: bool = False, latex: bool = False) -> str:
@@ -188,13 +186,23 @@ class SensitivityResults(Result):
         str
             The finding, the assumptions, the meaning of the indices, the number of runs and the seed.
         """
-        opening = [f"Simulated sensitivity of {self._measure.noun}.", f"{capital(self._finding(0))}."]
-        notes = [*assuming(self._settings), *self._notes("Bars"), *self._chart.notes()]
+        opening = [f"Simulated sensitivity of {self._measure.noun}.", self._finding(0)]
+        notes = [DEFINITIONS[self._sample.method], *chart_notes(self.answer()), *self._chart.notes()]
         return caption_text(opening + notes, latex)
 
     def paper_table(self) -> Table:
         """Return the indices of every parameter, with a column for each factor of the grid."""
-        return self._table(self._keys, stacked=True)
+        heads = [*self._labels(0), "parameter"]
+        rows = [
+            [
+                *self._labels(case).values(),
+                textwrap.fill(setting_label(key), STACKED_LETTERS),
+                *(cell.replace(" (", "\n(") for cell in self._index_cells(ranking, key)),
+            ]
+            for case, ranking in enumerate(self._rankings)
+            for key in self._keys
+        ]
+        return text_table([*heads, *self._indices.values()], "l" * len(heads) + "r", rows)
 
     @cached_property
     def _keys(self) -> list[str]:
@@ -203,42 +211,37 @@ class SensitivityResults(Result):
         return sorted(self._sample.keys, key=lambda key: sorted(order.index(key) for order in orders))
 
     def _labels(self, case: int) -> dict[str, str]:
-        """Return the values of the grid in words, by key."""
-        return {
-            key: framework_subject(str(value), self._study) if key == "framework" else value_words(key, value)
-            for key, value in self._grid[case].items()
-        }
+        """Return the values of the grid in words, by the labels of their settings."""
+        return grid_values(self._study, self._grid[case])
 
-    def _subject(self, case: int) -> str:
-        subject, framework = self._measure.noun, self._study.settings_at(self._grid[case])[0]
-        if not self._measure.selection.arm:
-            subject += f" under {framework_subject(framework, self._study)}"
-        values = [
-            f"{setting_label(key)}: {text}" for key, text in self._labels(case).items() if key != "framework"
-        ]
-        return f"{subject} ({'; '.join(values)})" if values else subject
+    def _finding(self, case: int) -> str:
+        """Return the result line for one value of the grid."""
+        ranking = self._rankings[case]
+        leader = setting_name(ranking.table.index[0]) if ranking.status == "clear" else ""
+        return ranking_line(self._measure.noun, leader, self._labels(case))
 
-    def _finding(self, case: int, with_size: bool = False) -> str:
-        """Return the finding at one value of the grid as a clause."""
-        ranking, subject = self._rankings[case], self._subject(case)
+    def _status_note(self, case: int) -> Note:
+        """Return why no parameter clearly leads at one value of the grid; an empty note if one does."""
+        ranking, where = self._rankings[case], in_brackets(self._labels(case))
         if ranking.status == "undefined":
             rows = f"{ranking.rows} of the sample's {self._sample.size} rows"
-            return f"the parameters cannot be ranked, because {subject} is defined in only {rows}"
-        if ranking.status == "constant":
-            return f"no sampled parameter changes {subject} in these runs"
+            return Note(f"The parameters cannot be ranked{where}: only {rows} have a value.", Rank.WARNING)
         if ranking.status == "too few runs":
-            return f"these runs are too few to show what {subject} depends on most"
-        first, *others = ranking.table.index
-        leader = setting_name(first) + (self._size(ranking.estimate(first, self._main)) if with_size else "")
+            return Note(f"There are too few runs to rank the parameters{where}.", Rank.WARNING)
+        if ranking.status == "constant":
+            return Note(f"No sampled parameter changes {self._measure.noun} in these runs{where}.")
         if ranking.status == "clear":
-            return f"{subject} depends most on {leader}"
+            return Note("")
+        first, *others = ranking.table.index
         rivals = [setting_name(key) for key in others if ranking.table["rank_low"][key] == 1]
         named = listed(rivals, "or") if 0 < len(rivals) <= 2 else "the next parameters"
-        return f"{subject} depends on {leader}, whose effect is not clearly larger than that of {named}"
+        return Note(
+            f"The effect of {setting_name(first)} is clear{where}, but not clearly larger than that of {named}."
+        )
 
     @property
     def _is_rough(self) -> bool:
-        """Whether a Sobol' index that a sentence states has an interval that says little."""
+        """Whether a Sobol' index of a leading parameter has an interval that says little."""
         named = [each for each in self._rankings if each.status in ("clear", "tied")]
         leaders = [each.estimate(each.table.index[0], self._main) for each in named]
         return self._is_sobol and any(each.high - each.low > WIDEST_INTERVAL for each in leaders)
@@ -248,41 +251,24 @@ class SensitivityResults(Result):
         return found if self._is_sobol else found.times(self._measure.scale)
 
     @cached_property
-    def _digits(self) -> int:
-        return (
-            2 if self._is_sobol else self._measure.digits(row.estimate.value for row in self.estimate_rows())
-        )
-
-    @property
-    def _unit(self) -> str:
+    def _format(self) -> NumberFormat:
+        """The format of the indices in the displayed unit."""
         if self._is_sobol:
-            return ""
-        return self._measure.unit if self._measure.kind == "amount" else " percentage points"
+            return NumberFormat("", digits=2)
+        return NumberFormat("", self._measure.digits(row.estimate.value for row in self.estimate_rows()))
 
-    def _size(self, index: Estimate) -> str:
-        found = self._shown(index)
-        value, interval = fixed(found.value, self._digits), between(found.low, found.high, self._digits, BARE)
-        size = f"{self._indices[self._main]} {value}{self._unit}"
-        return f" ({size}; 95% interval {interval})" if interval else f" ({size})"
+    def _index_cells(self, ranking: ParameterRanking, key: str) -> list[str]:
+        return [bracketed(self._shown(ranking.estimate(key, index)), self._format) for index in self._indices]
 
-    def _entry(self, ranking: ParameterRanking, key: str, index: str, stacked: bool) -> str:
-        found = self._shown(ranking.estimate(key, index))
-        interval = between(found.low, found.high, self._digits, PARENTHESES)
-        return ("\n" if stacked else " ").join([fixed(found.value, self._digits), interval]).strip()
-
-    def _table(self, keys: Sequence[str], stacked: bool = False) -> Table:
-        """Return the indices of some parameters. A `stacked` table has narrow cells of several lines."""
-        heads = [*map(setting_label, self._study.parameters), "parameter"]
-        rows = [
-            [
-                *self._labels(case).values(),
-                textwrap.fill(setting_label(key), STACKED_LETTERS) if stacked else setting_label(key),
-                *(self._entry(ranking, key, index, stacked) for index in self._indices),
-            ]
-            for case, ranking in enumerate(self._rankings)
-            for key in keys
-        ]
-        return text_table([*heads, *self._indices.values()], "l" * len(heads) + "r", rows)
+    def _cells(self, keys: Sequence[str]) -> tuple[list[str], list[list[str]]]:
+        """Return the headings and the rows of the exhibit. Any values of the grid share the first column."""
+        grid_heads = [", ".join(self._labels(0))] if self._study.parameters else []
+        rows = []
+        for case, ranking in enumerate(self._rankings):
+            grid_cells = [", ".join(self._labels(case).values())] if grid_heads else []
+            rows += [[*grid_cells, setting_label(key), *self._index_cells(ranking, key)] for key in keys]
+        index_heads = [f"{name}\n({Bracket.NOISE.value})" for name in self._indices.values()]
+        return [*grid_heads, "parameter", *index_heads], rows
 
     def _axis(self, measure: Measure) -> str:
         if self._is_sobol:
@@ -318,33 +304,29 @@ class SensitivityResults(Result):
             is_difference=True,
         )
 
-    @property
-    def _settings(self) -> str:
-        return describe_study(as_simulated(self._study))
-
-    def _notes(self, marks: str) -> list[str]:
-        sample, study = self._sample, self._study
-        method = [DEFINITIONS[sample.method]]
-        if not self._is_sobol:
-            method.append(f"Values: {self._axis(self._measure)}.")
-        noise = (
-            "Simulation noise is removed." if study.runs > 1 else "One run cannot tell an effect from noise."
-        )
-        basis = (
-            f"{marks}: 95% Monte Carlo intervals ({sample.points():,} sampled points, "
-            f"{counted(study.runs, 'run')} each, seed {study.seed}). {noise}"
-        )
-        scope = [*quantity_notes(self._measure), "Parameters that are not sampled are fixed."]
+    def _notes(self) -> list[str]:
+        """Return what qualifies the indices, and what they mean."""
+        sample, quantity = self._sample, self._measure.quantity
+        notes: list[str] = [f"Values: {self._axis(self._measure)}.", quantity.note]
+        if self._study.runs == 1:
+            notes.append(Note("One run at each point cannot tell an effect from noise.", Rank.WARNING))
+        else:
+            notes.append(Note("Simulation noise is removed from the indices.", Rank.METHOD))
+        if self._is_rough:
+            notes.append(Note("The runs are too few for precise indices.", Rank.WARNING))
+        if self._is_rough or "too few runs" in self.statuses:
+            notes.append(LARGER_SAMPLE)
         if len(self._keys) > MOST_PARAMETERS:
-            scope.append(f"The strongest {MOST_PARAMETERS} of {len(self._keys)} parameters are shown.")
+            notes.append(f"The strongest {MOST_PARAMETERS} of {len(self._keys)} parameters are shown.")
         fewest = min((each.rows for each in self._rankings if not each.table.empty), default=sample.size)
         if fewest < sample.size:
-            scope.append(
+            warning = (
                 f"Some indices rest on only {fewest} of the sample's {sample.size} rows, and may be biased: "
                 "in the other rows a run failed or the quantity is undefined."
             )
-        caveats = [*failure_notes(self._stored.failed), *study_notes(study), *study_caveats(study)]
-        return [*definitions([*method, basis, *scope]), *caveats, NO_FORECAST]
+            notes.append(Note(warning, Rank.WARNING))
+        definitions = [Note(DEFINITIONS[sample.method], Rank.DEFINITION), *quantity_notes(self._measure)]
+        return [*notes, *rests_on(quantities=[quantity.key]), *definitions]
 
     def _reproduction(self) -> Reproduction:
         quantity = (

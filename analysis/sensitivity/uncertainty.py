@@ -8,14 +8,19 @@ from __future__ import annotations
 import math
 import textwrap
 from collections.abc import Iterator
+from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
 import numpy as np
 import pandas as pd
 
-from analysis.answers.answer import Answer
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.comparison import Comparison
+from analysis.answers.exhibit import Exhibit
+from analysis.answers.exhibit_table import Bracket
 from analysis.answers.exports.number_rows import PERCENT, POINTS, NumberRow
+from analysis.answers.patterns import Pattern
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.study_notes import StudyNotes
@@ -35,8 +40,9 @@ from analysis.sensitivity.harm import (
     harm_endings,
     harm_markers,
 )
-from analysis.wording.notes import NO_FORECAST
+from analysis.wording.notes import Note, Rank
 from analysis.wording.phrases import capital
+from analysis.wording.setting_words import setting_label
 from environment.support.formatting import format_percent, format_points, told_apart
 from experiments.uncertainty.parameter_sets import COLUMN
 
@@ -190,37 +196,32 @@ class Uncertainty(Result):
         """Return `table`, `endings` and `markers` by the names that reports give them."""
         return {NAME: self.table, "harm-endings": self.endings, "harm-parameters": self.markers}
 
-    def answer(self) -> Answer:
-        """Return the short answer that the result prints."""
-        study, (sets, runs) = self._wording.study, self.table.loc[0, ["sets", "runs"]]
-        heads = ["", "mean (95% Monte\nCarlo interval)", "median", "5th to 95th\npercentile"]
-        rows = [[row.label, *self._cells(name)] for name, row in ROWS.items()]
-        size = f"{sets:,} parameter sets, {runs:,} runs per arm, seed {study.seed}"
+    @cached_property
+    def _comparison(self) -> Comparison:
+        experiment = Experiment.of(self._wording)
+        return Comparison(experiment, experiment.factorial(HOLDS))
+
+    def answer(self) -> Exhibit:
+        """Return the partners' contribution with its spread over all assumptions, and where they do harm."""
+        exhibit = self._comparison.exhibit()
+        sets, varied = self.table["sets"][0], self._parameters.shape[1]
+        scope = (
+            f"{varied} parameters vary over {sets:,} sets: calibrated ones by the posterior, others evenly over their "
+            "assumed ranges."
+        )
+        notes = [Note(scope), Note("The framework's clauses and the model's rules do not vary.", Rank.BASIS)]
         if self._draws.empty:
             needed = f"These runs are too few for a spread: it takes {FEWEST_SETS} parameter sets with 2 runs each."
-            notes = [f"{size}.", *self._wording.caveats]
-            return Answer(
-                study.question, [needed], heads, rows, notes, self._wording.settings, numbers=self._numbers
-            )
-        notes = [
-            f"{size}. Percentiles are over sets, with noise removed.",
-            f"{self._parameters.shape[1]} parameters vary: calibrated ones by the posterior, others evenly over their "
-            "assumed ranges.",
-            "The framework's clauses and the model's rules do not vary.",
-            NO_FORECAST,
-            *self._wording.yearly_risk_notes,
-            *self._wording.caveats,
-        ]
-        sentences = [f"In the model, {self._finding()}.", self._harm_sentence(), self._cause_sentence()]
-        return Answer(
-            study.question,
-            [*filter(None, sentences)],
-            heads,
-            rows,
-            notes,
-            self._wording.settings,
+            notes.append(Note(needed, Rank.WARNING))
+        else:
+            notes += map(Note, [self._harm_interval_note(), self._ending_note(), self._markers_note()])
+        exhibit = replace(
+            exhibit,
+            question=f"{exhibit.question}, with all assumptions varied",
+            results=[self._comparison.finding, self._spread_line(), self._shares_line()],
             numbers=self._numbers,
         )
+        return exhibit.with_notes(notes)
 
     def _numbers(self) -> Iterator[NumberRow]:
         """Yield each quantity's mean and median over all assumptions, and the shares of harm and help."""
@@ -238,69 +239,55 @@ class Uncertainty(Result):
     def _row(self, name: str) -> dict[str, float]:
         return {str(column): float(values[name]) for column, values in self.summary().items()}
 
-    def _cells(self, name: str) -> list[str]:
-        row, digits = self._row(name), int(name == WAR)
-        is_difference = bool(ROWS[name].baseline)
-
-        def value(column: str) -> str:
-            if math.isnan(row[column]):
-                return "-"
-            return format_points(row[column], 1) if is_difference else format_percent(row[column], digits)
-
-        def span(low: str, high: str, places: int) -> str:
-            return " to ".join(
-                format_points(row[end], places) for end in (low, high) if not math.isnan(row[end])
-            )
-
-        interval = span("low", "high", 1 if is_difference else digits)
-        return [
-            f"{value('mean')} ({interval})" if interval else value("mean"),
-            value("median"),
-            span("p05", "p95", digits) or "-",
-        ]
-
-    def _finding(self) -> str:
-        row = self.summary().loc["contribution"]
-        mean, median, p05, p95 = map(format_points, row[["mean", "median", "p05", "p95"]])
-        finding = f"the partners add {mean} percentage points to {self._survival} on average"
-        if math.isnan(self._row("contribution")["p05"]):
-            return f"{finding} (median {median}; each parameter set has too few runs for a 90% interval)"
-        return f"{finding} (median {median}, 90% interval {p05} to {p95})"
-
-    @property
-    def _survival(self) -> str:
-        return self._wording.survival_name if self._wording.table.survival == HOLDS else "one-year survival"
-
-    def _harm_sentence(self) -> str:
-        harm, helped = (self._row(name) for name in ("harm", "help"))
-        finding = (
-            f"They raise it by more than {format_points(MARGIN)} points in {format_percent(helped['mean'])} of the "
-            f"parameter sets, and lower it by as much in {format_percent(harm['mean'])}"
+    def _spread_line(self) -> str:
+        """Return the line on the 90% range of the contribution; empty if the runs give none."""
+        row, numbers = self._row("contribution"), self._comparison.table.difference_numbers
+        if not row["p05"] < row["p95"]:
+            return ""
+        return Pattern.ASSUMPTIONS.line(
+            count=str(self._parameters.shape[1]),
+            difference=numbers.difference_with_unit(row["mean"]),
+            span=numbers.span(row["p05"], row["p95"]),
         )
-        if math.isnan(harm["low"]):
-            return f"{finding}."
-        return f"{finding} (95% Monte Carlo interval {format_points(harm['low'])} to {format_points(harm['high'])})."
 
-    def _cause_sentence(self) -> str:
-        """Name the ending that the partners make most clearly more frequent, and the parameters that mark harm."""
-        parts, worse = [], self.endings.query("ending != 'survived' and low > 0")
-        if len(worse):
-            row = worse.sort_values("difference").iloc[-1]
-            before, after = told_apart(row["ukraine_alone"], row["plan"])
-            text = f"{ENDINGS[row['ending']]} rises most, from {before} to {after} of cease-fires"
-            if row["ending"] == RENOUNCED and row["median_day"] < self._deployment_days:
-                text += f", typically on day {row['median_day']:.0f}, before half of the force has arrived"
-            parts.append(text)
+    def _shares_line(self) -> str:
+        """Return the line on the shares of sets in which the partners help and do harm; empty without a spread."""
+        if self._draws.empty:
+            return ""
+        helped, harmed = (format_percent(self._row(name)["mean"]) for name in ("help", "harm"))
+        margin = format_points(MARGIN)
+        return Pattern.SHARES_OF_SETS.line(margin=margin, helped=helped, limit=margin, harmed=harmed)
+
+    def _harm_interval_note(self) -> str:
+        harm = self._row("harm")
+        if not harm["low"] < harm["high"]:
+            return ""
+        span = f"{format_percent(harm['low'])} to {format_percent(harm['high'])}"
+        return f"The share of sets with harm has a {Bracket.NOISE.value} of {span}."
+
+    def _ending_note(self) -> str:
+        """Return a sentence on the ending that the partners make most clearly more frequent where they do harm."""
+        worse = self.endings.query("ending != 'survived' and low > 0")
+        if worse.empty:
+            return ""
+        row = worse.sort_values("difference").iloc[-1]
+        before, after = told_apart(row["ukraine_alone"], row["plan"])
+        ending = ENDINGS[row["ending"]]
+        text = f"Where the partners do harm, {ending} rises most, from {before} to {after} of cease-fires"
+        if row["ending"] == RENOUNCED and row["median_day"] < self._deployment_days:
+            return f"{text}, typically on day {row['median_day']:.0f}, before half of the force has arrived."
+        return f"{text}."
+
+    def _markers_note(self) -> str:
+        """Return a sentence on the parameters that mark the sets with harm; empty if there are no such sets."""
         clear = self.markers[self.markers["clear"].astype(bool)].head(MOST_MARKERS)
-        if len(clear):
-            names = (
-                f"{'high' if z > 0 else 'low'} {key}"
-                for key, z in zip(clear["parameter"], clear["z"], strict=True)
-            )
-            parts.append(f"the sets are marked by {', '.join(names)}")
-        elif parts:
-            parts.append("no single parameter clearly marks those sets")
-        return f"Where they do harm, {'; '.join(parts)}." if parts else ""
+        names = [
+            f"{setting_label(key)} ({'high' if z > 0 else 'low'})"
+            for key, z in zip(clear["parameter"], clear["z"], strict=True)
+        ]
+        if names:
+            return f"The sets with harm are marked by: {'; '.join(names)}."
+        return "No single parameter clearly marks the sets with harm." if self._ending_note() else ""
 
     def plot(self, ax: Axes | None = None) -> ChartAxes:
         """Plot the partners' contribution by percentile of the parameter sets.
@@ -339,6 +326,6 @@ class Uncertainty(Result):
             label = format_points(value, signed=True)
             offset = (12, -12) if percentile == 5 else (-12, 6)
             axes.annotate(label, (percentile, 100 * value), offset, textcoords="offset points", ha="center")
-        title = textwrap.fill(plain(f"With all assumptions varied, {self._finding()}"), 72)
+        title = textwrap.fill(plain(f"{self._comparison.finding} {self._spread_line()}".strip()), 72)
         axes.set_title(title, loc="left", fontweight="bold", fontsize=11)
         return axes

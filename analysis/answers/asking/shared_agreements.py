@@ -85,9 +85,7 @@ class SharedAgreements:
         """
         if not _is_mean_over_agreements(factorial):
             return None
-        values = factorial.known
-        pairs = zip(effect.points[effect.start], effect.points[effect.end], strict=True)
-        start, end = min(pairs, key=lambda pair: abs(values[pair[1]] - values[pair[0]] - effect.change.value))
+        start, end = factorial.typical_pair(effect)
         shared = cls(factorial.layout, PointPair(effect.factor, start, end))
         return None if shared.are_all else shared
 

@@ -9,7 +9,7 @@ from matplotlib.figure import Figure
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.charts.threshold_chart import plot_threshold
 from analysis.answers.ranking import Ranking
-from analysis.answers.threshold_answer import ThresholdAnswer
+from analysis.answers.threshold_search import ThresholdSearch
 from analysis.answers.usual_answer import UsualAnswer
 from analysis.answers.words.main_table import MainTable
 from analysis.figures.axes import RESIZABLE, title_of
@@ -42,7 +42,7 @@ def draw_estimates(table: MainTable, finding: str) -> dict[str, bytes]:
 
 def plot_estimates(table: MainTable, ax: Axes | None, finding: str) -> Axes:
     """Plot survival with its interval, under the title `finding`."""
-    if isinstance(table, ThresholdAnswer):
+    if isinstance(table, ThresholdSearch):
         return plot_threshold(table, ax)
     if isinstance(table, Ranking):
         label = f"change in {table.survival_axis}, points"

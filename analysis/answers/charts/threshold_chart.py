@@ -7,14 +7,16 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from analysis.answers.threshold_answer import ThresholdAnswer
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.threshold_answer import INTERPOLATED, ThresholdAnswer
+from analysis.answers.threshold_search import ThresholdSearch
 from analysis.figures.axes import axes_or_new, start_at_zero
 from analysis.figures.case_chart import label_axis
 from analysis.figures.colours import BLACK, GREY, Colour
 from analysis.figures.frame import in_percent, label_ends, plain
 from analysis.figures.heading import WIDTH, add_heading, heading_height
 from analysis.wording.assumptions import assuming_briefly
-from analysis.wording.notes import quantity_notes
+from analysis.wording.notes import ONLY_ERROR, quantity_notes
 from analysis.wording.phrases import capital
 from analysis.wording.setting_words import axis_label, is_share
 
@@ -32,18 +34,15 @@ BAR_POSITION = 0.02
 """Where the threshold's interval is drawn, as a share of the height of the axes."""
 
 
-def plot_threshold(answer: ThresholdAnswer, ax: Axes | None) -> Axes:
+def plot_threshold(answer: ThresholdSearch, ax: Axes | None) -> Axes:
     """Plot the crossing and return the axes. The threshold's interval is where the band covers the target."""
     band = "Band" if answer.rival is None else "Band, for the difference between the frameworks"
-    notes = [*assuming_briefly(answer.settings), answer.basis_note(band), *answer.method_notes]
-    notes += [
-        *quantity_notes(answer.measure),
-        *answer.framework_definitions,
-        *answer.limit_notes,
-        *answer.caveats,
-        *answer.assumptions,
-    ]
-    axes = axes_or_new(ax, (WIDTH, PLOT_HEIGHT + heading_height(answer.finding(), notes)))
+    experiment = Experiment.of(answer)
+    title = ThresholdAnswer(experiment, answer).finding()
+    notes = [*assuming_briefly(answer.settings), answer.basis_note(band), ONLY_ERROR, INTERPOLATED]
+    notes += [*quantity_notes(answer.measure), *answer.framework_definitions]
+    notes += answer.notes_about(answer.measure.quantity.key)
+    axes = axes_or_new(ax, (WIDTH, PLOT_HEIGHT + heading_height(title, notes)))
     colour = Colour.HARM if answer.quantity == "war_risk" else Colour.PLAN
     values = list(answer.tested.values())
     goal = answer.goal
@@ -59,10 +58,10 @@ def plot_threshold(answer: ThresholdAnswer, ax: Axes | None) -> Axes:
         _mark_threshold(axes, answer)
     _label_lines(axes, answer, last_value=values[-1], last_level=levels[-1], colour=colour)
     _label_axes(axes, answer)
-    return add_heading(axes, answer.finding(), notes)
+    return add_heading(axes, title, notes)
 
 
-def _mark_threshold(axes: Axes, answer: ThresholdAnswer) -> None:
+def _mark_threshold(axes: Axes, answer: ThresholdSearch) -> None:
     """Draw the threshold as a diamond and its interval as a bar, and add their legend."""
     threshold = answer.threshold.estimate
     values = list(answer.tested.values())
@@ -90,7 +89,7 @@ def _mark_threshold(axes: Axes, answer: ThresholdAnswer) -> None:
 
 
 def _label_lines(
-    axes: Axes, answer: ThresholdAnswer, last_value: float, last_level: float, colour: str
+    axes: Axes, answer: ThresholdSearch, last_value: float, last_level: float, colour: str
 ) -> None:
     """Label the curve and the line of the target at their right ends."""
     target_name = "target" if answer.rival is None else answer.subject(answer.rival).strip("“”")
@@ -106,7 +105,7 @@ def _wrapped_label(text: str) -> str:
     return textwrap.fill(capital(text), LABEL_LETTERS, max_lines=4)
 
 
-def _label_axes(axes: Axes, answer: ThresholdAnswer) -> None:
+def _label_axes(axes: Axes, answer: ThresholdSearch) -> None:
     x_label = answer.study.figure.x_label or axis_label(answer.setting)
     axes.set_xlabel(textwrap.fill(plain(capital(x_label)), X_AXIS_LETTERS))
     if is_share(answer.setting):

@@ -41,7 +41,8 @@ def number_rows(subject: QuantitySubject, further: Sequence[Factorial]) -> Itera
     if subject.ranking:
         yield from subject.ranking.numbers()
     yield from _accompanying_rows(subject)
-    yield from subject.comparison.cases.numbers()
+    if not main_factorial.layout.wanted:  # the table of a breakdown has only changes that are listed above
+        yield from subject.comparison.cases.numbers()
 
 
 def _accompanying_rows(subject: QuantitySubject) -> Iterator[NumberRow]:
