@@ -138,9 +138,8 @@ class StudyNotes(StudyFacts):
         """
         own_note = self.study.answer.note if self.study.answer else ""
         assumed = [_as_basis(note) for note in self.assumptions if note != NO_FORECAST]
-        return ranked(
-            [own_note, *self.caveats, *self.limit_notes, *rests_on(quantities=quantities), *assumed]
-        )
+        on_quantities = [note for key in quantities for note in self.notes_on_quantity(key)]
+        return ranked([own_note, *self.caveats, *self.limit_notes, *on_quantities, *assumed])
 
     @cached_property
     def caveats(self) -> list[str]:
@@ -188,8 +187,8 @@ class StudyNotes(StudyFacts):
         return [*exact_values, *unit_notes(label_of(key).unit for key in keys)]
 
     def notes_on_quantity(self, key: str) -> list[Note]:
-        """Return the notes on a quantity that depend on the study."""
-        return []
+        """Return the assumptions behind a quantity."""
+        return rests_on(quantities=[key])
 
     @property
     def survival_notes(self) -> list[Note]:

@@ -219,7 +219,7 @@ def test_a_change_is_the_difference_between_two_comparisons(compared: Results, t
     direct = in_memory(settings={"reliability": 0.9}, **size)
     before, after = (holds(each.estimates, UKRAINE_ALONE)[0] for each in (compared, direct))
     assert changed.summary()["estimate"].tolist() == [pytest.approx(after - before)]
-    assert repr(changed).startswith("What if partners' reliability is 90% instead of 41%?")
+    assert repr(changed).startswith("What if the partners' reliability is 90% instead of 41%?")
 
 
 @pytest.mark.slow

@@ -128,7 +128,7 @@ DELAY = {"parameter": "verification.delay_hours", "value": 12.0, "low": 9.0, "hi
             {"kept": 0.33, "kept_low": 0.29, "kept_high": 0.4},
             "33 of 100 commitments [29, 40], at a reliability of 27%",
         ),
-        ({}, "Major attacks a year fall by half once partners' reliability is at least 27% [21%, 36%]."),
+        ({}, "Major attacks a year fall by half once the partners' reliability is at least 27% [21%, 36%]."),
         ({"parameter": "reliability.usa", "kept": 0.5}, "reliability of the United States is at least 27%"),
         ({"target": 0.3}, "fall by 30% once"),
         ({"high": math.inf}, "[21%, above 100%]"),
@@ -136,7 +136,7 @@ DELAY = {"parameter": "verification.delay_hours", "value": 12.0, "low": 9.0, "hi
         ({"status": NOWHERE}, "do not fall by half within the range tested"),
         (
             {"status": EVERYWHERE},
-            "fall by half or more at every tested value of partners' reliability, 10% to 100%",
+            "fall by half or more at every tested value of the partners' reliability, 10% to 100%",
         ),
         ({"status": TOO_FEW}, "These runs are too few to say"),
         ({"outcome": "days_survived"}, "Days survived rise by half"),
