@@ -8,13 +8,12 @@ from itertools import combinations, pairwise, product
 import pandas as pd
 import pytest
 
-from analysis.estimation.estimates import Estimate
 from ceasefire.page.article import explainer, labels
 from ceasefire.page.article.findings import findings
 from ceasefire.page.article.first_section import DAYS, USUAL, YEAR
 from ceasefire.page.article.sweeps import assumptions, deterrence_curves, reliability_curve
 from ceasefire.page.document import ESTIMATES, served_page, stored
-from ceasefire.page.tools.design_comparison import compare_design, verdict
+from ceasefire.page.tools.design_comparison import compare_design
 from ceasefire.page.tools.negotiation import talks
 from environment.errors import BadInput
 
@@ -115,15 +114,6 @@ def test_the_scatter_plot_agrees_with_the_blocks_and_its_labels_do_not_overlap(a
 
 def test_labels_in_a_column_keep_their_order():
     assert labels.spread([52, 50, 200]) == [50 + labels.LINE, 50, 200]
-
-
-def test_a_designs_verdict_names_only_clear_differences():
-    title = verdict(Estimate(0.02, low=-0.01, high=0.05), Estimate(0.02, low=0.01, high=0.03))
-    assert title.endswith("cannot tell whether survival changes, and the risk of direct war rises")
-    small = Estimate(0.005, low=0.002, high=0.008)
-    assert "survival changes by less than one percentage point, and the risk of direct war rises" in verdict(
-        small, small
-    )
 
 
 def test_an_invalid_design_is_rejected():

@@ -161,10 +161,12 @@ def test_a_plan_is_designed_compared_downloaded_and_shared(opened: Page, default
     assert downloaded(other, "Download your plan") == downloaded(opened, "Download your plan")
     opened.get_by_label("Number of steps").select_option("one step")  # leaves Ukraine alone
     opened.click("#design-compare")
-    opened.wait_for_selector("#design-result h3:has-text('survival falls, and the risk of direct war falls')")
-    _, alone, plan = default_comparison.answer().rows
+    opened.wait_for_selector("#design-result .lead:has-text('lowers one-year survival')")
+    survival = {row[0]: row[1] for row in default_comparison.answer().rows}
     result = opened.text_content("#design-result") or ""
-    assert f"Your plan: {alone[1]}" in result and f"The plan: {plan[1]}" in result
+    assert (
+        f"Your plan: {survival['Ukraine alone']}" in result and f"The plan: {survival['the plan']}" in result
+    )
     assume(opened, partners="0.9")
     assert not opened.inner_text("#design-result") and "Compare again" in opened.inner_text("#design-status")
 

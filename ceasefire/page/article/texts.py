@@ -8,7 +8,6 @@ from typing import Any
 from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import SMALL_RATE, SMALL_SHARE, Verdict, verdict_of
 from analysis.wording.phrases import capital, trend
-from analysis.wording.rounding import change_digits
 from ceasefire.page.replay.map import PLACES as PLACES
 from ceasefire.page.replay.map import at as at
 from ceasefire.page.replay.map import label as label
@@ -72,15 +71,6 @@ def stored_difference(numbers: Sequence[float | None]) -> Estimate:
     """Read a difference that is stored with the ends of its Monte Carlo interval."""
     value, low, high = numbers
     return Estimate.from_row({"estimate": value, "low": low, "high": high})
-
-
-def paired_change(row: Estimate, digits: int) -> str:
-    """Return a paired difference of shares in percentage points, with its Monte Carlo interval."""
-    digits = change_digits(row, digits)
-    value, low, high = (format_points(each, digits, signed=True) for each in (row.value, row.low, row.high))
-    return f"{value} percentage points" + (
-        f" (95% Monte Carlo interval {low} to {high})" if low != high else ""
-    )
 
 
 def rate_clause(plural: str, difference: Estimate, before: float) -> str:

@@ -1,6 +1,7 @@
 // The plan designer: sentences with drop-downs, and a comparison of the result with the reported plan.
 
 import { toolNote, toolSettings } from "./address.js";
+import { exhibitView } from "./answer.js";
 import { assumptions, assumptionsText, plainFramework, plainSetting } from "./assumptions.js";
 import { MEASURES, PLAN, TIERS, changed, decode, encode, field, form, same, toml } from "./design.js";
 import { $, all, api, files, latest, make, save, shape, waiting } from "./dom.js";
@@ -21,13 +22,17 @@ function bars(title, plans, key, scale) {
     shape("text", { y: 14, class: "b" }, title), shape("line", { y1: 24, y2: 24, x2: "100%", class: "ink" }), ...rows);
 }
 
-function result({ title, note: differences, plans }, assumed) {
+function result(answer, assumed) {
+  const { above, below, plans } = answer;
+  const [title] = above[0].lines;
   const charts = [bars("Cease-fires that last a year", plans, "survival", 1),
     bars("Risk of direct war, per year", plans, "war", Math.max(0.01, ...plans.flatMap((each) => each.war.numbers)))];
-  const note = `Lines and brackets are 90% intervals. ${differences} ${assumed}`;
+  const key = `Lines and brackets in the chart are 90% intervals. ${assumed}`;
+  const caveats = [...above, ...below].filter(({ label }) => ["Warning", "Rests on"].includes(label)).flatMap(({ lines }) => lines);
+  const note = [key, ...caveats].join(" "); // a downloaded chart stands alone
   const rows = [["plan", ...["survival", "direct_war"].flatMap((each) => [each, `${each}_p05`, `${each}_p95`]), "assumptions"],
     ...plans.map((each) => [each.label, ...each.survival.numbers, ...each.war.numbers, assumed])];
-  return [make("h3", { className: "finding" }, title), make("div", { className: "two" }, ...charts), make("p", { className: "note" }, note),
+  return [exhibitView(answer), make("div", { className: "two" }, ...charts), make("p", { className: "note" }, key),
     downloads("your-plan", () => ({ title, note, charts, rows }))];
 }
 
