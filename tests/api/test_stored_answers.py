@@ -15,7 +15,7 @@ import pandas as pd
 import pytest
 
 import ceasefire
-from analysis.answers.answer import Answer
+from analysis.answers.answer import BaseAnswer
 from analysis.documents.stored_answer.answer_table import NUMBERS, RELATIVE
 from ceasefire.api.thresholds import threshold_study
 from experiments.designs.toml_text import study_toml
@@ -25,6 +25,7 @@ from experiments.storage.layout import ANSWER_FILES
 from tests.support import negotiators
 from tests.support.command_line import printed
 from tests.support.folder_checks import assert_has_runs_and_key
+from tests.support.outputs import boxed_text, markdown_page
 from tests.support.tiers import long_except
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("unrendered")]
@@ -106,7 +107,7 @@ NUMBER = re.compile(r"(?<![<>\d.])[+-]?\d+(?:\.\d+)?")
 """Matches a printed number, unless it is only a bound, as in ">99%"."""
 
 
-def printed_cells(answer: Answer) -> Iterator[list[str]]:
+def printed_cells(answer: BaseAnswer) -> Iterator[list[str]]:
     """Yield the numbers in each cell of an answer's tables, apart from those that name a case."""
     for heads, *rows in answer.tables:
         labels = heads.index("case") + 1 if "case" in heads else 1
@@ -126,9 +127,9 @@ def is_in_one_row(numbers: list[str], table: pd.DataFrame) -> bool:
     return bool(np.all(matches, axis=0).any())
 
 
-def assert_files_hold(folder: Path, answer: Answer) -> None:
+def assert_files_hold(folder: Path, answer: BaseAnswer) -> None:
     words = (folder / "answer.md").read_text("utf-8")
-    assert answer.question in words.replace("\\", "") and answer.lead in words.replace("\\", "")
+    assert markdown_page(words).text.startswith(boxed_text(answer))
     table, cells = pd.read_csv(folder / "answer.csv"), [*printed_cells(answer)]
     assert cells and [cell for cell in cells if not is_in_one_row(cell, table)] == []
     assert table["unit"].notna().all()
@@ -157,7 +158,7 @@ def test_every_route_gives_the_same_answer_and_the_folder_holds_it(kind, tmp_pat
         assert type(other) is type(result) and str(other) == str(result)
     assert (typed / "answer.csv").read_bytes() == (called / "answer.csv").read_bytes()
     for folder in (typed, called):
-        assert_files_hold(folder, result.answer())
+        assert_files_hold(folder, result.displayed())
     place, _, chart = output.splitlines()[-2].rpartition(" and ")
     tables = "answer.csv, runs.csv" if hasattr(result, "run_table") else "answer.csv"
     assert place == f"Saved in typed: answer.md, {tables}" and (typed / chart).is_file()
@@ -219,7 +220,7 @@ def test_a_folder_without_an_answer_verifies_and_gains_one_beside_the_users_own(
 def test_a_what_if_keeps_its_answer_when_its_folder_is_completed(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     what_if = ceasefire.compare(changes={"reliability": 0.9}, **SMALL)
-    assert_files_hold(what_if.results.folder, what_if.answer())
+    assert_files_hold(what_if.results.folder, what_if.displayed())
 
 
 def test_effects_exports_the_answer_that_it_prints_and_loses_no_file(swept, tmp_path):
@@ -231,5 +232,5 @@ def test_effects_exports_the_answer_that_it_prints_and_loses_no_file(swept, tmp_
     )
     assert " ".join(str(expected).split()) in " ".join(output.split())
     assert "answer.csv" in output.splitlines()[-1]
-    assert_files_hold(tmp_path, expected.answer())
+    assert_files_hold(tmp_path, expected.displayed())
     assert (tmp_path / "quarantine" / "answer.md").read_text("utf-8") == "my draft"

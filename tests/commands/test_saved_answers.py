@@ -37,14 +37,11 @@ def test_a_study_answers_about_every_quantity_that_is_given(tmp_path, unrendered
     assert quantities.str.contains("cost").any() and quantities.str.contains("direct war").any()
 
 
-def test_a_study_and_a_folder_both_say_the_condition_of_several_quantities_once(tmp_path, unrendered):
+def test_a_study_and_a_folder_both_state_a_result_for_each_quantity(tmp_path, unrendered):
     printed("sweep", "--vary", "reliability=0.2,0.8", *BOTH, *SMALL, "--out", str(tmp_path / "runs"))
     results = library.load(tmp_path / "runs")
     for answer in (results.answer(), results.about(["cost", "war_risk"]).answer()):
-        assert (
-            answer.paragraph.count("20%") == 1
-            and "risk of direct war" in answer.sentences[1] + answer.sentences[-1]
-        )
+        assert "cost" in answer.results[0] and "risk of direct war" in " ".join(answer.results[1:])
 
 
 def test_a_folder_answers_about_every_quantity_that_is_given(folder, tmp_path):
@@ -64,26 +61,26 @@ def test_save_writes_only_the_answer_in_the_format_of_each_suffix(folder, tmp_pa
         ".pdf": b"%PDF",
         ".svg": b"<?xml",
         ".docx": b"PK",
-        ".md": b"# How",
+        ".md": b"# ",
         ".tex": b"\\begin",
     }
     assert all(content[suffix].startswith(start) for suffix, start in starts.items())
     results = library.load(folder)
     assert content[".csv"] == (results.folder / "answer.csv").read_bytes()
-    assert json.loads(content[".json"])["answer"] == results.answer().paragraph
+    assert json.loads(content[".json"])["answer"] == results.displayed().paragraph
     assert ADJUSTED in " ".join(content[".txt"].decode().split())
 
 
-def test_a_workbook_opens_with_the_sentences_and_one_row_for_each_case(folder, tmp_path):
+def test_a_workbook_opens_with_the_result_and_one_row_for_each_case(folder, tmp_path):
     printed("effects", folder, "--quantity", "cost", "--save", str(tmp_path / "cost.XLSX"))
     sheets = pd.read_excel(
         tmp_path / "cost.XLSX", None, header=None, engine="calamine", keep_default_na=False
     )
     rows, cost = [*sheets["answer"].itertuples(index=False, name=None)], library.load(folder).about("cost")
     top = next(number for number, row in enumerate(rows) if row[1])
-    assert (
-        " ".join(row[0] for row in rows[: top - 1]) == f"{cost.answer().question} {cost.answer().paragraph}"
-    )
+    answer = cost.displayed()
+    assert " ".join(row[0] for row in rows[:top]).startswith(f"{answer.question} Result: {answer.results[0]}")
+    assert f"Source: {answer.source}" in " ".join(row[0] for row in rows[top:])
     assert rows[top][1:3] == ("partners' reliability, %", "cost of all responses (deliveries a year)")
     assert [row[1] for row in rows[top + 1 : top + 3]] == [20, 80]
     assert [row[2] for row in rows[top + 1 : top + 3]] == pytest.approx(cost.tidy()["estimate"].tolist())
@@ -111,7 +108,7 @@ def test_save_never_replaces_a_file_of_the_results(folder):
     assert done.exit_code == 2 and "results folder" in done.stderr
 
 
-def test_all_prints_every_note_in_full(tmp_path, unrendered):
+def test_only_all_prints_the_method(tmp_path, unrendered):
     words = ("compare", *SMALL, "--out", str(tmp_path / "runs"), "--resume")
     assert ADJUSTED not in " ".join(printed(*words).split())
     assert ADJUSTED in " ".join(printed(*words, "--all").split())

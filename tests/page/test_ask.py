@@ -9,10 +9,8 @@ import runpy
 
 import pandas as pd
 import pytest
-from docx import Document
 
 from analysis.formats.table_files import csv_text
-from analysis.wording.notes import SAME_DAYS
 from ceasefire.api.sweeps import compare
 from ceasefire.page.article.answers import questions
 from ceasefire.page.ask import estimates as ask_estimates
@@ -24,6 +22,7 @@ from ceasefire.page.tools import analysts
 from ceasefire.page.tools.setting_list import settings
 from environment.errors import BadInput
 from experiments.running import in_memory
+from tests.support.outputs import boxed_text, memo_text, read_memo, web_text
 from tests.support.tiers import long_except
 
 STORED = json.loads(ESTIMATES.read_text("utf-8"))["estimates"]
@@ -207,15 +206,12 @@ def test_the_downloaded_code_gives_the_same_answer_table_chart_and_memo(
     shown = answered(question)
     (tmp_path / "question.py").write_text(shown["code"], "utf-8")
     results = runpy.run_path("question.py")["results"]
-    answer = results.answer()
-    notes = [note for note in answer.footnotes() if note != SAME_DAYS]
-    assert [shown[key] for key in ("lead", "rows", "notes")] == [answer.lead, answer.rows, notes]
+    assert web_text(shown) == boxed_text(results.displayed())
     assert question.get("quantity", "survival") in {*results.tidy()["quantity"]}
     assert shown["csv"] == csv_text(results.tidy())
     assert [shown["chart"].encode()] == [*results.figure_files(["svg"]).values()]
-    served = io.BytesIO(base64.b64decode(answered(question | {"memo": True})))
-    memos = [[paragraph.text for paragraph in Document(each).paragraphs] for each in (served, "memo.docx")]
-    assert memos[0] == memos[1]
+    served = base64.b64decode(answered(question | {"memo": True}))
+    assert memo_text(read_memo(served)) == memo_text(read_memo("memo.docx"))
 
 
 @pytest.mark.long

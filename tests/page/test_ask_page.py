@@ -1,12 +1,10 @@
 """The screen Ask, the web app's views, and the addresses of earlier releases, in a real browser."""
 
 import csv
-import io
 import json
 from urllib.parse import parse_qs, urlsplit
 
 import pytest
-from docx import Document
 
 from ceasefire.api.sweeps import sweep
 from ceasefire.page.ask import more as ask_more
@@ -16,6 +14,7 @@ from ceasefire.page.ask.screen import ESTIMATES, wording
 from ceasefire.page.document import single_file, stored
 from ceasefire.page.tools.setting_list import settings
 from tests.support.browsers import assume, downloaded, open_page, visit
+from tests.support.outputs import box_texts, boxed_text, one_line, read_memo
 from tests.support.tiers import long_except
 
 STORED = json.loads(ESTIMATES.read_text("utf-8"))["estimates"]
@@ -257,11 +256,8 @@ def test_a_varied_setting_gives_the_librarys_answer_and_a_link(more, tmp_path, m
     results = sweep(grid, quantity="major_attacks", days=14.6, runs=ask_more.RUNS, workers=1, figures=False)
     colleague = open_page(more.context.new_page(), more.url)
     colleague.wait_for_selector("#more-answer .row")
-    assert (
-        colleague.inner_text("#more-answer .lead")
-        == more.inner_text("#more-answer .lead")
-        == results.answer().lead
-    )
+    for page in (colleague, more):
+        assert one_line(page.inner_text("#more-answer .exhibit")) == boxed_text(results.displayed())
 
 
 @pytest.mark.long
@@ -320,17 +316,16 @@ def test_a_what_if_is_provisional_at_first_and_ends_with_a_memo(more):
     more.check("[name=arrival_hours][value='18']")
     more.click("#simulate")
     more.wait_for_selector("#more-answer:has-text('Provisional. This rests on only 100 runs')")
+    assert "--" not in more.inner_text("#more-answer")
     more.wait_for_selector("#more-status:has-text('2,000 runs')")
     assert notches(more) == "plan other 18 agreed open 0" and not more.is_visible("#ask-finding")
-    lead = more.inner_text("#more-answer .lead")
-    assert all(words in lead for words in ("Germany stays out", "between 20% and 70%", "18 hours"))
-    memo = Document(io.BytesIO(downloaded(more, "Memo (Word)")))
-    assert memo.paragraphs[0].text == more.inner_text("#more-answer h3")
-    assert any("instead of 41%" in each.text for each in memo.paragraphs)
+    exhibit = one_line(more.inner_text("#more-answer .exhibit"))
+    assert all(words in exhibit for words in ("Germany", "20%", "70%", "18 hours", "41%"))
+    assert box_texts(read_memo(downloaded(more, "Memo (Word)"))) == [exhibit]
     assert b"'reliability': '0.2..0.7'" in downloaded(more, "Python code")
     colleague = open_page(more.context.new_page(), more.url)
     colleague.wait_for_selector("#more-answer img")
-    assert colleague.inner_text("#more-answer .lead") == lead
+    assert one_line(colleague.inner_text("#more-answer .exhibit")) == exhibit
 
 
 def test_a_preset_says_when_it_replaces_earlier_choices(more):
@@ -388,7 +383,7 @@ def test_eight_questions_within_a_second_end_with_the_last_answer(more):
       }
     }""")
     more.wait_for_selector("#more-answer img")
-    assert "takes two days on average" in more.inner_text("#more-answer .lead") and set(responses) == {200}
+    assert "48 hours" in more.inner_text("#more-answer .lead") and set(responses) == {200}
 
 
 def test_the_search_finds_settings_by_everyday_words(more):

@@ -12,16 +12,16 @@ from pathlib import Path
 from urllib.parse import unquote
 
 import pytest
-from docx import Document
 from PIL import Image
 
 import ceasefire
-from analysis.wording.notes import SAME_DAYS
+from analysis.wording.notes import Note
 from ceasefire.page.request import CeasefireRequest, playback
 from ceasefire.page.tools import folder_list, folder_runs, folders
 from environment.errors import BadInput, CeasefireError
 from experiments.storage.folder import read_provenance
 from tests.support.browsers import downloaded, open_page
+from tests.support.outputs import box_texts, boxed_text, one_line, read_memo, web_text
 from tests.support.page_server import ROOT
 from tests.support.stored_sweeps import build_once, rendering_nothing
 from tests.support.tiers import long_except
@@ -85,15 +85,12 @@ def snapshot(root):
 
 
 def check_shows(page, result):
-    """Check that the page has a chart, and every sentence, cell and note that Python prints for a result."""
+    """Check that the page has a chart, and the exhibit and the commands that Python prints for a result."""
     page.wait_for_selector("#folder-answer img")
-    answer, printed = result.displayed(), " ".join(repr(result).split())
-    assert page.inner_text("#folder-answer h3") == answer.question
-    assert page.inner_text("#folder-answer .lead") == answer.lead and answer.lead in printed
-    notes = " ".join(note for note in answer.footnotes() if note != SAME_DAYS)
-    assert page.inner_text("#folder-answer .note") == notes and printed.endswith(notes)
-    cells = [cell for table in answer.tables for row in table for cell in row]
-    assert page.locator("#folder-answer :is(th, td)").all_text_contents() == cells
+    answer = result.displayed()
+    assert one_line(page.inner_text("#folder-answer .exhibit")) == boxed_text(answer)
+    commands = [Note.of(line).command for line in answer.advice]
+    assert page.locator("#folder-answer code").all_text_contents() == [*filter(None, commands)]
 
 
 @pytest.mark.parametrize(
@@ -104,8 +101,9 @@ def test_a_folder_shows_what_python_prints_and_is_not_changed(context, server, r
     page = open_page(context.new_page(), f"{server.address}#folder={name}")
     page.set_viewport_size({"width": 1280, "height": 800})
     check_shows(page, ceasefire.load(root / name))
-    chart = page.locator("#folder-answer img").bounding_box()
-    assert chart["x"] + chart["width"] <= 1280 and chart["y"] + chart["height"] <= 800
+    result = page.locator("#folder-answer .lead").bounding_box()
+    assert result["y"] + result["height"] <= 800
+    assert page.evaluate("() => document.documentElement.scrollWidth") <= 1280
     assert snapshot(server.folder / "results") == before
 
 
@@ -132,16 +130,16 @@ def test_the_menu_leads_to_the_newest_folder_another_quantity_and_its_chart(cont
     assert "80%" in page.locator("#folder-runs option:checked").inner_text()
     page.set_viewport_size({"width": 390, "height": 844})
     assert page.evaluate("() => document.documentElement.scrollWidth") <= 390
-    assert page.locator("#folder-answer .lead").bounding_box()["width"] > 300  # the chart is below it
+    assert page.locator("#folder-answer .lead").bounding_box()["width"] > 300
     assert not Axe().run(page).response["violations"]
 
 
 def test_sharing_offers_a_folders_memo_and_elsewhere_the_page_without_backticks(context, server, root):
     page = open_page(context.new_page(), f"{server.address}#folder=sweep")
-    question = page.inner_text("#folder-answer h3")
+    exhibit = one_line(page.inner_text("#folder-answer .exhibit"))
     page.click("nav [data-share]")
     assert not page.is_visible("#send")
-    assert Document(io.BytesIO(downloaded(page, "Download the memo"))).paragraphs[0].text == question
+    assert box_texts(read_memo(downloaded(page, "Download the memo"))) == [exhibit]
     page.get_by_role("link", name="Findings", exact=True).click()
     page.click("nav [data-share]")
     assert page.is_visible("#send") and not page.is_visible("#send-memo")
@@ -162,10 +160,9 @@ def test_a_link_gives_downloads_the_questions_of_all_folders_and_a_replay(contex
     page = open_page(context.new_page(), f"{server.address}#folder=sweep&about=violations")
     violations = ceasefire.load(root / "sweep").about("violations")
     assert downloaded(page, "Tidy data (CSV)") == violations.export_files()[f"{violations.file_stem}.csv"]
-    memo = Document(io.BytesIO(downloaded(page, "Memo (Word)")))
-    assert memo.paragraphs[0].text == violations.answer().question
+    assert box_texts(read_memo(downloaded(page, "Memo (Word)"))) == [boxed_text(violations.displayed())]
     page.wait_for_selector("#folder :last-child[data-named]", state="attached")
-    assert ceasefire.load(root / "sweep").answer().question in page.inner_text("#folder :first-child")
+    assert ceasefire.load(root / "sweep").displayed().question in page.inner_text("#folder :first-child")
     assert MARKUP in page.inner_text("#folder [value=failed]")
     page.select_option("#folder-runs select", index=0)
     page.get_by_role("button", name="a run", exact=True).click()
@@ -188,7 +185,7 @@ def test_a_link_to_a_missing_folder_or_quantity_says_so_and_leaves_a_way_on(cont
 
 
 def test_the_list_is_sorted_by_date_and_names_the_question_of_each_answer(root):
-    answer = ceasefire.load(root / "sweep").answer()
+    answer = ceasefire.load(root / "sweep").displayed()
     assert folders.stored_question(root, {"folder": "sweep"}) == answer.question
     created = {
         path.parent.name: json.loads(path.read_bytes())["created"] for path in root.glob("*/provenance.json")
@@ -215,17 +212,16 @@ def test_the_downloaded_program_gives_the_same_answer(root, tmp_path, monkeypatc
     monkeypatch.chdir(tmp_path)
     found = folders.stored_answer(root, {"folder": "own-class", "about": "russia_probes"})
     Path("program.py").write_text(found["code"], "utf-8")
-    assert runpy.run_path("program.py")["results"].answer().lead == found["lead"]
+    assert boxed_text(runpy.run_path("program.py")["results"].displayed()) == web_text(found)
 
 
 @pytest.mark.parametrize("about", ["", "violations"])
 def test_an_old_folder_names_its_model_version_once_and_where_python_does(root, about, monkeypatch):
     monkeypatch.setattr(folders, "answer_chart", lambda result: {})
     results = ceasefire.load(root / "old")
-    printed = " ".join(repr(results.about(about) if about else results).split())
-    notes = " ".join(folders.stored_answer(root, {"folder": "old", "about": about})["notes"])
-    assert notes.count("Made by model version 3") == 1
-    assert notes in printed.replace(f"{SAME_DAYS} ", "")
+    text = web_text(folders.stored_answer(root, {"folder": "old", "about": about}))
+    assert text.count("Made by model version 3") == 1
+    assert text == boxed_text((results.about(about) if about else results).displayed())
 
 
 def test_a_quantity_that_the_runs_lack_is_refused_with_the_librarys_reason(root):

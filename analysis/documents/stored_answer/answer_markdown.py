@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from textwrap import indent
 
 from analysis.answers.answer import METHOD, BaseAnswer, Part, words_and_command
 from analysis.formats.tables import MARKS, markdown_table
+
+LIST_MARK = re.compile(r"^(\d*)((?<=\d)[.)]|(?<!\d)[-+])(?= |$)")
+"""Matches what would begin a list at the start of a line."""
 
 
 def answer_markdown(answers: Sequence[BaseAnswer], chart: str = "") -> list[str]:
@@ -58,4 +62,5 @@ def _paragraph(line: str) -> str:
 
 
 def _escaped(text: str) -> str:
-    return MARKS.sub(r"\\\g<0>", " ".join(text.split()))
+    line = MARKS.sub(r"\\\g<0>", " ".join(text.split()))
+    return LIST_MARK.sub(r"\1\\\2", line)

@@ -17,6 +17,7 @@ from analysis.answers.reproduction import Reproduction
 from analysis.wording.setting_words import describe_settings
 from environment.frameworks import framework as frameworks
 from experiments.settings.keys import rule_file
+from tests.shown_numbers.reading import flat, memo_parts
 from tests.support.command_line import printed
 
 pytestmark = pytest.mark.usefixtures("unrendered")
@@ -50,6 +51,14 @@ def sweep(folder):
     return ceasefire.sweep(ceasefire.Study(named={"option": cases}), **SMALL)
 
 
+def typed_sweep(folder):
+    framework, _ = own_files(folder)
+    grid = {"reliability": [0.2, 0.8], "arrival_hours": [18, 72]}
+    return ceasefire.sweep(
+        grid, framework=framework, quantity="cost", baseline="Ukraine alone", seed=3, **SMALL
+    )
+
+
 def outlook(folder):
     return ceasefire.outlook(variant(), scenario=own_files(folder)[1], day=3, days=200, runs=120, workers=1)
 
@@ -66,7 +75,9 @@ def older_folder(folder):
 
 @pytest.mark.slow_cases(1)
 @pytest.mark.slow
-@pytest.mark.parametrize("make", [what_if, comparison, sweep, outlook, own_framework, older_folder])
+@pytest.mark.parametrize(
+    "make", [what_if, comparison, sweep, typed_sweep, outlook, own_framework, older_folder]
+)
 def test_a_memo_alone_reproduces_its_table_in_an_empty_folder(make, tmp_path, monkeypatch):
     author, reader = tmp_path / PRIVATE, tmp_path / "reader"
     author.mkdir(), reader.mkdir()
@@ -81,8 +92,9 @@ def test_a_memo_alone_reproduces_its_table_in_an_empty_folder(make, tmp_path, mo
     [instructions] = [each.text for each in memo.paragraphs if each.text.startswith("To reproduce")]
     words = shlex.split(instructions.partition("ceasefire ")[2])
     lines = [" ".join(line.split()) for line in printed(*words, "--workers", "1").splitlines()]
-    for row in memo.tables[0].rows[1:]:
-        numbers = " ".join(cell.text for cell in row.cells[1:]).replace("\N{MINUS SIGN}", "-")
+    [[_, *rows]], _ = memo_parts((author / path).read_bytes())
+    for row in rows:
+        numbers = flat(" ".join(row[1:]))
         assert any(line.endswith(numbers) for line in lines), numbers
 
 
