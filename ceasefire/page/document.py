@@ -14,7 +14,7 @@ from typing import Any
 import jinja2
 
 from analysis.estimation.reported import NORMAL_95
-from analysis.wording import limits
+from analysis.wording.rests_on import declared
 from ceasefire.page.article import explainer
 from ceasefire.page.article.findings import findings
 from ceasefire.page.article.first_section import ARM_LABELS, DAYS, USUAL, headline, verdict
@@ -139,7 +139,7 @@ def _render(
         answers=answers,
         controls=CONTROLS,
         hints=HINTS,
-        limits=limits,
+        rests_on=declared(),
         days=DAYS,
         scene=headline(position),
         assumed=assumptions(),
