@@ -221,7 +221,10 @@ class Comparison:
         )
         if self._factors and is_assumed and not case.arm:
             label = f"{label} (assumed)"
-        return Row(label, case.level(self.factorial).value, self.cases.difference(case), bool(case.arm))
+        level = case.level(self.factorial)
+        if level.basis:
+            label = f"{label}, {level.basis}"
+        return Row(label, level.value, self.cases.difference(case), bool(case.arm))
 
     @cached_property
     def table(self) -> ExhibitTable:

@@ -21,7 +21,15 @@ from analysis.wording.case_phrases import (
     change_phrases,
     setting_phrases,
 )
-from analysis.wording.setting_words import axis_label, describe_settings, is_share, value_name, value_words
+from analysis.wording.setting_words import (
+    axis_label,
+    describe_settings,
+    is_after_period,
+    is_share,
+    place_words,
+    value_name,
+    value_words,
+)
 from environment.support.formatting import counted, listed, who
 from experiments.settings.labels import label_of
 
@@ -151,6 +159,9 @@ def _with_old_and_new(
         return replace(change, noun=noun, short_noun="settings", names=["the old values", "the new values"])
     [(key, value)] = settings.items()
     names = [old_value_name(key, old_values), value_name(key, value)]
+    if key in old_values and facts.compared(settings):  # the scale means little by itself
+        places = [place_words(key, old_values[key]), place_words(key, value)]
+        names = places if all(places) and len(set(places)) == 2 else names
     return replace(change, noun=facts.factor_noun(key), names=names)
 
 
@@ -258,7 +269,7 @@ def _worded_factor(facts: StudyFacts, plain: Factor, is_only_factor: bool) -> Fa
         axis="" if has_clauses else plain.axis,
         reported=reported,
         has_clauses=has_clauses,
-        names=[value_name(key, value) for value in values] if has_clauses else (),
+        names=_value_names(facts, key, values) if has_clauses else (),
     )
     swept = [facts.told_apart(key, value) for value in values]
     cases = zip(swept, factor.phrases, labels, strict=True)
@@ -272,6 +283,12 @@ def _worded_factor(facts: StudyFacts, plain: Factor, is_only_factor: bool) -> Fa
     other_levels = [level for level in factor.levels if level != reported]
     reordered = factor.with_levels([reported, *other_levels])
     return replace(reordered, has_reference=has_clauses and is_only_factor)
+
+
+def _value_names(facts: StudyFacts, key: str, values: Sequence[Any]) -> list[str]:
+    """Return some values in words. The only day after the end of the period is "never"."""
+    late_days = [value for value in values if is_after_period(key, value, facts.last_day)]
+    return ["never" if late_days == [value] else value_name(key, value) for value in values]
 
 
 def _with_phrases(facts: StudyFacts, factor: Factor, phrases: Sequence[CasePhrases]) -> Factor:

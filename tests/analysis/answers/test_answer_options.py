@@ -8,6 +8,7 @@ import ceasefire
 from environment.engine.sources import ROOT
 from environment.errors import BadInput
 from experiments.designs.study import load_study, parse_study
+from tests.support.exhibits import number_in
 
 GRID = {"parameters": {"reliability": [0.9, 0.1, 0.5]}, "quantity": "cost"}
 ANSWER = {"reference": "reliability", "also": ["wrong_findings", "cost"], "note": "A caveat of my own."}
@@ -23,8 +24,9 @@ def results(tmp_path_factory):
 def test_a_stored_study_keeps_its_reference_its_further_quantities_and_its_note(results):
     opened = ceasefire.Results(results.folder)
     answer, wrong = opened.answer(), [opened.estimate("wrong_findings", point).value for point in range(3)]
-    assert [row[0] for row in answer.rows] == ["monitoring only", "Ukraine alone", "90%", "10%", "50%"]
-    assert [float(row[2].split()[0]) for row in answer.rows[2:]] == pytest.approx(wrong, abs=0.51)
+    rows = answer.rows[max(position for position, row in enumerate(answer.rows) if row[0]) :]
+    assert [row[1] for row in rows] == ["90%", "10%", "50%", "Ukraine alone", "monitoring only"]
+    assert [number_in(row[2]) for row in rows[:3]] == pytest.approx(wrong, abs=0.51)
     assert opened.tidy().query("quantity == 'wrong_findings'")["estimate"].tolist() == pytest.approx(wrong)
     assert opened.about("cost").main_effects()["start"].tolist() == [0.9]
     assert ANSWER["note"] in answer.notes and ANSWER["note"] in opened.caption()

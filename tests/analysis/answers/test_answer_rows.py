@@ -44,12 +44,12 @@ def test_the_rows_are_the_same_whatever_the_results(design):
     assert len({row_names(results.about("major_attacks")) for results in studies}) == 1
 
 
-def test_each_change_is_listed_once_from_the_plan_as_reported():
+def test_each_change_is_listed_once_from_the_plan_as_reported_and_once_from_the_reference_row():
     table = answer_table(with_random_outcomes(DESIGNS["a scale around the plan"], seed=0).answer())
-    changes = table[table["quantity"] == "change in one-year survival"]
-    assert changes["reliability"].tolist() == [0, 0.7, 1]
-    [reference] = set(changes["compared_with"])
-    assert reference.endswith("41%")
+    changes = table.query("quantity == 'change in one-year survival' and framework == 'plan'")
+    ends = changes.groupby("compared_with", sort=False)["reliability"].agg(list)
+    assert [start.rpartition(" ")[2] for start in ends.index] == ["41%", "0%"]
+    assert ends.tolist() == [[0, 0.7, 1], [0.41, 0.7, 1]]
 
 
 @pytest.mark.slow

@@ -117,7 +117,7 @@ def test_the_answers_on_a_setting_have_no_jargon(key):
         text = " ".join(" ".join(words_of(answer)).split())
         assert not JARGON.search(text), text
         if place_words(key, values_of(key)[-1]) and "not test" not in answer.paragraph:
-            assert re.search("usual|assumed level|normally assumes|(twice|half) as", answer.paragraph), text
+            assert "usual" in answer.results[0], text
             assert "model's scale" not in text and "war-year" not in text
             assert any(note.startswith("Here") for note in answer.notes)
 
@@ -127,7 +127,7 @@ def test_values_that_would_read_alike_keep_their_numbers():
     answer = (
         toy_results({"parameters": {"response.war_fear": [6.9, 6.95]}}, lambda _: 20).about("cost").answer()
     )
-    assert [row[0].split()[0] for row in answer.rows[-2:]] == ["6.9", "6.95"]
+    assert [row[0].split()[0] for row in answer.rows[:2]] == ["6.9", "6.95"]
 
 
 @pytest.mark.slow

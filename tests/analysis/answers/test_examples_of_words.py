@@ -7,12 +7,11 @@ import pkgutil
 import pytest
 
 from analysis import wording
-from analysis.answers import words
+from analysis.answers import patterns
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("package", [wording, words])
-def test_the_examples_give_their_output(package):
-    names = [each.name for each in pkgutil.iter_modules(package.__path__, f"{package.__name__}.")]
-    outcomes = [doctest.testmod(importlib.import_module(name)) for name in names]
+def test_the_examples_give_their_output():
+    names = [each.name for each in pkgutil.iter_modules(wording.__path__, f"{wording.__name__}.")]
+    outcomes = [doctest.testmod(module) for module in (*map(importlib.import_module, names), patterns)]
     assert sum(each.attempted for each in outcomes) and not any(each.failed for each in outcomes)

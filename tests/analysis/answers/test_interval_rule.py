@@ -7,10 +7,9 @@ import pytest
 
 from analysis.answers.asking.old_values import old_values
 from analysis.answers.changes import ChangeResults
-from analysis.answers.words.quantity_notes import WIDENED
+from analysis.answers.exhibit_notes import WIDENED
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.reported import Estimate
-from analysis.wording.notes import WHY_WITHHELD
 from analysis.wording.rounding import change_digits
 from ceasefire.api.changes import changed_study
 from ceasefire.api.in_memory import results_in_memory
@@ -55,10 +54,9 @@ def test_a_lead_and_a_change_have_their_monte_carlo_intervals_in_the_numbers():
     after = results_in_memory(changed_study(study, change, assumptions=False)[0])
     what_if = ChangeResults(results, after.table, [change])
     *_, moved = (row.estimate for row in what_if.selected("survival"))
-    assert re.search(
-        "respond 90% of the time.*, against .* respond 41% of the time", what_if.answer().sentences[0]
-    )
-    assert "With ad hoc responses" in what_if.answer().sentences[1]
+    lines = what_if.answer().results[:2]
+    assert all("reliability from 41% to 90% (framework: " in line for line in lines)
+    assert any("ad hoc responses" in line for line in lines)
     assert WIDENED in what_if.answer().notes
     for answer, expected in (
         (results.answer(), results.table.between("holds", 0, 1)),
@@ -66,17 +64,14 @@ def test_a_lead_and_a_change_have_their_monte_carlo_intervals_in_the_numbers():
     ):
         ends = [(abs(row.estimate.low), abs(row.estimate.high)) for row in answer.numbers() if row.is_change]
         assert pytest.approx(sorted([abs(expected.low), abs(expected.high)])) in [*map(sorted, ends)]
-        notes_on_coverage = re.findall(
-            "only simulation error|leave out most assumptions", " ".join(answer.notes)
-        )
-        assert not answer.is_long and len(notes_on_coverage) == 1
+        assert len(re.findall("only simulation noise|hold most assumptions fixed", answer.source)) == 1
 
 
 @pytest.mark.slow
-def test_a_withheld_gain_shows_its_monte_carlo_interval_and_the_reason(monkeypatch):
+def test_a_withheld_gain_shows_its_monte_carlo_interval(monkeypatch):
     monkeypatch.setattr("analysis.estimation.withheld.NOISY_DIFFERENCES", {"holds"})
     results = results_in_memory(study_of())
     gain, answer = results.table.row("holds", 0, UKRAINE_ALONE), results.answer()
     low, high = round(100 * gain.low), round(100 * gain.high)
-    assert "probably lies between" not in answer.paragraph
-    assert answer.rows[-1][2].endswith(f"[{low}, {high}]") and WHY_WITHHELD in " ".join(answer.notes)
+    assert "95% interval" in answer.heads[2] and "only simulation noise" in answer.source
+    assert f"({low} to {high})" in answer.rows[0][2]

@@ -4,8 +4,6 @@ import io
 import pickle
 import random
 import re
-import textwrap
-from dataclasses import replace
 
 import pytest
 from docx import Document
@@ -14,11 +12,12 @@ from matplotlib.text import Text
 
 import ceasefire
 from analysis.answers.answer import Answer
+from analysis.answers.exhibit_notes import SURVIVORS
 from analysis.documents.stored_answer.answer_files import answer_files
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.reported import Estimate
 from analysis.wording.limits import EARLY_EXPIRY, FEW_STATES, POSTPONED_WAR
-from analysis.wording.notes import ADJUSTED, NO_FORECAST, SURVIVORS, Note, Rank
+from analysis.wording.notes import ADJUSTED, Note, Rank
 from experiments.designs.study import load_study
 from tests.support.assumptions import assumption
 from tests.support.invented_results import invented, simulated
@@ -47,10 +46,6 @@ ROUTES = {
     "gain": lambda results: results.about("survival", "monitoring only"),
     "list": lambda results: results.about(["contribution", "major_attacks"]),
 }
-LEVEL = re.compile(r"^[<>]?(-?\d+(?:\.\d+)?)")
-STATED_LEVEL = re.compile(
-    r"(?:: |, |against |and |is )[<>]?(\d+(?:\.\d+)?)%(?! reliability)(?= (?:of|at|if|under|with|other|either)|[,;.])"
-)
 
 
 def drawn(seed):
@@ -68,46 +63,19 @@ def drawn(seed):
     return ROUTES[draw.choice(sorted(ROUTES))](results), warning
 
 
-def survival_levels(answer):
-    """Return the printed levels of survival or of a difference in it, each with half of its last decimal place."""
-    is_grid = any(note.startswith("Cells") for note in answer.notes)
-    is_level = [is_grid or bool(re.search("survival|contribution", head)) for head in answer.heads]
-    cells = (cell for row in answer.rows for cell, is_own in zip(row, is_level, strict=True) if is_own)
-    numbers = [found[1] for cell in cells if (found := LEVEL.match(cell))]
-    return [(float(number), 0.5 * 10 ** -len(number.partition(".")[2])) for number in numbers]
-
-
-def check_levels(answer):
-    """Check that the table has every level of survival that the first sentence states, and return their number."""
-    stated = STATED_LEVEL.findall(re.sub(r"\bif (it|[^,:;]*) is [\d.]+%", "if", answer.sentences[0]))
-    for number in stated:
-        rounding = 0.5 * 10 ** -len(number.partition(".")[2])
-        assert any(
-            abs(level - float(number)) <= max(rounding, own) + 1e-9 for level, own in survival_levels(answer)
-        ), f"{number} in\n{answer.text()}"
-    return len(stated)
-
-
 def squeezed(text):
     return "".join(text.replace("\\", "").split())
 
 
 def check_outputs(result, warning):
-    answer = result.answer()
-    if answer.is_long:  # the user's settings must stay, even after all that may go has gone
-        assert not replace(answer, settings="").is_long and not any(
-            x.rank == Rank.BASIS for x in answer.notes
-        )
-    assert len(textwrap.wrap(answer.footnotes()[-1], 100)) <= 2 and NO_FORECAST in answer.footnotes()[-1]
-    assert not re.search(r"\d\d\.\d\d%", answer.text())
-    warnings = [note for note in answer.notes if note.rank == Rank.WARNING or note == warning]
-    assert not warning or warning in warnings
-    if warnings:
-        memo = " ".join(each.text for each in Document(io.BytesIO(result.memo_content())).paragraphs)
-        texts = [answer.text(), answer_files(result, "")["answer.md"].decode(), result.caption(), memo]
-        # A note does not repeat a sentence that the answer has already.
-        sentences = [sentence for note in warnings for sentence in re.split(r"(?<=\.) ", note)]
-        assert all(squeezed(sentence) in squeezed(text) for sentence in sentences for text in texts)
+    """Check that every output has each warning and each assumption, among which is the `warning`, if any."""
+    exhibit = result.answer()
+    lines = [*exhibit.warnings, *exhibit.rests_on]
+    assert "not a forecast" in exhibit.source and not re.search(r"\d\d\.\d\d%", exhibit.text())
+    assert not warning or warning.brief in lines
+    memo = " ".join(Document(io.BytesIO(result.memo_content())).element.xpath("//w:t/text()"))
+    texts = [exhibit.text(), exhibit.paragraph, answer_files(result, "")["answer.md"].decode(), memo]
+    assert all(squeezed(line) in squeezed(text) for line in lines for text in texts)
 
 
 @pytest.mark.slow_cases(2)
@@ -115,28 +83,9 @@ def check_outputs(result, warning):
     "seed", [*range(3), *(pytest.param(k, marks=pytest.mark.long) for k in range(3, 120))]
 )
 @pytest.mark.slow
-def test_a_random_answer_states_its_levels_and_warns_in_every_output(seed):
+def test_a_random_answer_warns_in_every_output(seed):
     result, warning = drawn(seed)
-    check_levels(result.answer())
     check_outputs(result, warning)
-
-
-@pytest.mark.slow
-def test_every_stated_level_is_printed():
-    assert sum(check_levels(drawn(seed)[0].answer()) for seed in range(25)) > 20
-
-
-def test_the_check_of_levels_detects_a_baseline_that_is_not_printed():
-    rows = [["monitoring only", "49%"], ["the plan", "74%"]]
-    with pytest.raises(AssertionError):
-        check_levels(
-            Answer(
-                "?",
-                ["Survival is 74% under the plan, against 60% with Ukraine alone."],
-                ["case", "survival"],
-                rows,
-            )
-        )
 
 
 @pytest.mark.slow
@@ -146,9 +95,8 @@ def test_the_check_of_levels_detects_a_baseline_that_is_not_printed():
 def test_a_what_if_follows_the_same_rules(changes, warning, tmp_path, unrendered):
     options = {"runs": 80, "days": 60, "fixed_parameters": True, "workers": 1, "progress": False}
     what_if = ceasefire.compare(changes=changes, out=tmp_path / "runs", **options)
-    check_levels(what_if.answer())
     check_outputs(what_if, warning)
-    assert what_if.answer().sentences == what_if.about("survival").answer().sentences
+    assert what_if.answer() == what_if.about("survival").answer()
 
 
 @pytest.mark.slow
@@ -158,8 +106,8 @@ def test_the_usual_answer_is_the_answer_about_survival(key):
         {"parameters": {key: FACTORS[key]}}, lambda x: (0.6 + FACTORS[key].index(x[key]) / 10, 1, 0.05)
     )
     usual, general = results.answer(), results.about("survival").answer()
-    assert usual.sentences == general.sentences
-    assert SURVIVORS in usual.notes and SURVIVORS in results.about("major_attacks").answer().notes
+    assert usual == general
+    assert SURVIVORS not in usual.warnings and SURVIVORS in results.about("major_attacks").answer().warnings
 
 
 def test_notes_are_ranked_and_only_the_whole_answer_has_the_details():
@@ -198,16 +146,11 @@ def test_an_answer_says_when_outcomes_disagree(after, to_explain):
     routes = [results, *map(results.about, ("major_attacks", "fighting_intensity", ["cost", "survival"]))]
     for answer in (each.answer() for each in routes):
         assert answer.to_explain == to_explain
-        words = " ".join([answer.paragraph, *answer.footnotes()])
-        directions = {*re.findall(r"during the cease-fire (?:is )?(more|less|rises|falls)", words)}
-        assert bool(directions) == bool(to_explain), words
-        assert directions <= ({"more", "rises"} if after[2] > 0.05 else {"less", "falls"}), words
+        if to_explain and "intensity" not in answer.question:
+            [line] = [line for line in answer.also if "violence" in line]
+            assert line.startswith("Worse" if after[2] > 0.05 else "Better"), line
+            assert f"from 5.0% to {after[2]:.1%}" in line
     if to_explain:
-        size = re.search(
-            r"violence during the cease-fire (rises|falls) by (\d+)%",
-            " ".join(results.answer().footnotes(everything=True)),
-        )
-        assert size[1] == ("rises" if after[2] > 0.05 else "falls") and abs(int(size[2]) - 20) <= 1
         assert answer_table(results.answer())["quantity"].str.contains("intensity of fighting").any()
 
 
@@ -216,10 +159,8 @@ def test_a_ranking_says_when_the_outcomes_of_its_leader_disagree():
     answer = with_outcomes(
         design, lambda x: (0.8, 1, 0.06) if x["arrival_hours"] == 72 else (0.7, 1, 0.05)
     ).answer()
-    assert (
-        answer.to_explain == "survival"
-        and "violence during the cease-fire rises by 20%" in answer.sentences[1]
-    )
+    assert answer.to_explain == "survival"
+    assert answer.also == ["Worse: violence as a share of open war, from 5.0% to 6.0% (72 hours)."]
 
 
 @pytest.mark.slow
@@ -228,28 +169,12 @@ def test_a_value_without_effect_is_the_reference_and_is_called_what_it_means():
     results = with_outcomes({"parameters": {key: [90, 180, 400]}}, lambda x: (0.6 + x[key] / 2000, 1, 0.05))
     for each in (results, results.about("survival"), results.about("contribution")):
         answer = each.answer()
-        assert "if the United States stays" in answer.sentences[0] and "400" not in answer.paragraph
-        assert "the United States stays" in [row[0] for row in answer.rows]
+        assert "from never to day 90" in answer.results[0] and "400" not in answer.paragraph
+        assert answer.rows[0][0] == "never (assumed)"
         assert each.tidy()[key].drop_duplicates().tolist() == [90, 180, 400]
     changes = answer_table(results.answer()).query("quantity == 'change in one-year survival'")
     assert {text.partition(": ")[2] for text in changes["compared_with"]} == {"the United States stays"}
     assert results.about("survival").main_effects().loc[0, ["start", "end"]].tolist() == [400, 90]
-
-
-@pytest.mark.slow
-def test_changes_are_listed_from_the_plan_as_reported():
-    results = with_outcomes(
-        {"parameters": {"arrival_hours": [6, 36, 72]}}, lambda x: (0.7, x["arrival_hours"] / 20, 0.05)
-    )
-    rows = results.about("major_attacks").answer().rows
-    assert [row[0] for row in rows if row[-1] == "reference"] == ["36 hours"]
-    rivals = with_outcomes(
-        {"frameworks": ["snapback", "multi-tier"]}, lambda x: (0.7, len(x["framework"]) / 3, 0.05)
-    )
-    assert re.search(
-        "lower with a snapback of sanctions.*, against .* under the plan",
-        rivals.about("major_attacks").sentences()[0],
-    )
 
 
 @pytest.mark.slow
@@ -263,7 +188,7 @@ def test_the_highest_risk_on_a_scale_is_quoted_with_its_case(count):
         risks[peak] = 0.009
         cases = [(400 * level // count, 0, risk) for level, risk in enumerate(risks)]
         paragraph = invented({"parameters": {"reliability": reliabilities}}, *cases).answer().paragraph
-        assert f"0.9% if they respond {reliabilities[peak]:.0%} of the time" in paragraph, paragraph
+        assert f"direct war, from 0.1% to 0.9% (at {reliabilities[peak]:.0%})" in paragraph, paragraph
 
 
 @pytest.mark.slow
@@ -272,15 +197,18 @@ def test_the_highest_risk_on_a_scale_is_quoted_with_its_case(count):
 def test_two_frameworks_have_their_risks_whichever_lasts_longer(saved, risks):
     design = {"frameworks": ["multi-tier", "collective-defence"]}
     cases = [(count, 0, risk) for count, risk in zip(saved, risks, strict=True)]
-    paragraph = invented(design, *cases).answer().paragraph
-    assert f"{risks[0]:.1%} under the plan and {risks[1]:.1%} under collective defence" in paragraph
+    exhibit = invented(design, *cases).answer()
+    assert [row[-1] for row in exhibit.rows[:2]] == [f"{risk:.1%}" for risk in risks]
+    assert ("Worse: yearly risk of direct war, from 0.5% to 4.0%" in exhibit.paragraph) == (
+        risks[1] > risks[0]
+    )
 
 
 def test_long_periods_are_named_in_years():
     design = {"parameters": {"entry.term_days": [7300, 10950]}, "days": 7300}
     answer = with_outcomes(design, lambda _: (0.7, 1, 0.05)).answer()
-    assert "last 20 years" in answer.paragraph and "7,300" not in answer.text()
-    assert [row[0] for row in answer.rows][-2:] == ["20 years", "30 years"]
+    assert "20-year survival" in answer.paragraph and "7,300" not in answer.text()
+    assert [row[0] for row in answer.rows[:2]] == ["20 years", "30 years"]
     assert "20-year survival" in {*answer_table(answer)["quantity"]}
 
 

@@ -1,13 +1,12 @@
 """Rankings order their cases, mark noise and name the cheapest worthwhile change."""
 
-import re
-
 import numpy as np
 import pytest
 from matplotlib.figure import Figure
 
 from analysis.documents.briefing.cases import CHANGES
 from analysis.estimation.estimates import Estimate
+from analysis.wording.notes import COST_NOTE
 from environment.data import tables
 from experiments.designs.study import load_study
 from tests.support.command_line import ROOT, printed
@@ -23,19 +22,17 @@ def test_the_cheapest_change_must_be_clear_and_gain_five_points():
     assert [*table.index] == ["as agreed", "dear", "cheap", "noisy", "small"]
     assert [*table["change"]] == pytest.approx([0, 0.2, 0.1, 0.06, 0.04])
     assert [*table["clear"]] == [False, True, True, False, True]
-    assert [row[0] for row in results.answer().rows if row[2].endswith("*")] == ["noisy"]
+    assert [row[0] for row in results.answer().rows if row[2].endswith("unclear")] == ["noisy"]
     assert (results.wording.cases.ranked[0], results.wording.worthwhile) == (2, [4, 2])
     assert table.loc["cheap", "cost"] == pytest.approx(35)
     drawn = {line.get_label(): line.get_xdata()[0] for line in results.plot(Figure().subplots()).lines}
     assert [drawn[case] for case in cases] == [*table["change"][[*cases]]]
 
 
-def test_an_answer_mentions_neither_an_absent_asterisk_nor_the_cheapest_of_one():
-    clear = {"dear": (80, 0, 50.0)}
-    answer = ranked("gains", clear).answer()
-    assert "The only clear gain" in answer.text() and "cheapest" not in answer.text()
-    assert "asterisk" not in " ".join(answer.notes)
-    assert "asterisk" in " ".join(ranked("gains", clear | {"noisy": (150, 126, 2.0)}).answer().notes)
+def test_a_ranking_shows_what_each_case_costs():
+    exhibit = ranked("gains", {"dear": (80, 0, 50.0)}).answer()
+    assert exhibit.heads[-1].startswith("cost") and [row[-1] for row in exhibit.rows[:2]] == ["30", "50"]
+    assert COST_NOTE in exhibit.caveats
 
 
 @pytest.mark.slow
@@ -44,7 +41,7 @@ def test_a_loss_that_is_clear_alone_is_noise_among_many_cases():
     assert ranked("losses", loss).summary().loc["Netherlands", "clear"]
     many = ranked("losses", {f"state {k}": (20, 20, 30.0) for k in range(20)} | loss)
     assert not many.summary()["clear"].any() and many.summary().index[1] == "Netherlands"
-    assert len(many.summary()) - len(many.answer().rows) == 7
+    assert many.answer().rows[1][0] == "without the Netherlands" and "no clear difference" in many.finding()
 
 
 @pytest.mark.slow
@@ -120,54 +117,37 @@ def counted_cases(order, counts=COUNTS, **options):
 
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
-    ("order", "leader", "rank", "rows"),
+    ("order", "rows"),
     [
-        (
-            "gains",
-            "if the commander acts",
-            "lowest",
-            ["the commander acts", "drones patrol", "Russia has a veto"],
-        ),
+        ("gains", ["as agreed", "the commander acts", "drones patrol", "Russia has a veto"]),
         (
             "losses",
-            "without Russia has a veto",
-            "highest",
-            ["Russia has a veto", "drones patrol", "the commander acts"],
+            ["unchanged", "without Russia has a veto", "without drones patrol", "without the commander acts"],
         ),
     ],
 )
-def test_a_ranking_of_another_quantity_leads_with_its_first_case(order, leader, rank, rows):
+def test_a_ranking_of_another_quantity_leads_with_its_first_case(order, rows):
     outages = counted_cases(order).about("outages")
-    first = outages.answer().sentences[0]
-    assert f"is {rank} {leader}" in first and leader in outages.finding()
-    assert sorted(rows, key=first.index) == rows
-    assert [row[0] for row in outages.answer().rows[-4:]] == ["as agreed", *rows]
+    assert outages.finding().startswith(f"Changing the case from “{rows[0]}” to “{rows[1]}”")
+    assert [row[0] for row in outages.answer().rows[:4]] == rows
 
 
 def test_the_best_case_has_the_most_of_a_quantity_of_which_more_is_better():
     results = ranked("gains", {"war is likelier": (0, 150, 1.0), "it helps": (40, 0, 1.0)})
-    assert "most likely to last a year if it helps: 60%, against 50%" in results.answer().paragraph
-
-
-def test_tied_cases_lead_together():
-    counts = COUNTS | {"drones patrol": 14.01}
-    first = counted_cases("gains", counts).about("outages").sentences()[0]
-    assert "lowest if the commander acts or drones patrol: 14 to 15 hours" in first, first
+    assert "to “it helps” raises one-year survival from 50% to 60%" in results.finding()
 
 
 def test_no_change_is_better_than_the_reference_if_only_a_harm_is_clear():
     counts = {"as agreed": 20, "Russia has a veto": 30, "drones patrol": 20}
-    first = counted_cases("gains", counts).about("outages").sentences()[0]
-    assert re.search(
-        "lowest for “as agreed” or if drones patrol: .*, against 30 if Russia has a veto", first
-    ), first
+    best, worst = counted_cases("gains", counts).about("outages").answer().results[:2]
+    assert "“drones patrol”" in best and "lowers" not in best
+    assert "“Russia has a veto” raises" in worst
 
 
 def test_several_quantities_share_the_order_of_the_first():
     rows = counted_cases("gains").about(["outages", "cost"]).answer().rows
-    label, *cells = rows[-1]
-    assert label == "Russia has a veto"
-    assert [float(cell.split()[0]) for cell in cells] == pytest.approx([30, 30], abs=1)
+    labels = [row[1] for row in rows if row[1] in COUNTS]
+    assert labels == ["as agreed", "the commander acts", "drones patrol", "Russia has a veto"] * 2
 
 
 def test_ranking_a_quantity_keeps_its_exported_rows_in_the_order_of_the_study():

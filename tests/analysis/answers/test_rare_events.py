@@ -8,7 +8,7 @@ import pandas as pd
 import pytest
 
 from analysis.answers.asking.leading_effect import LeadingEffect
-from analysis.answers.words.quantity_notes import POORLY_KNOWN
+from analysis.answers.exhibit_notes import POORLY_KNOWN
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.quantities import QUANTITIES, columns_needed
 from analysis.results import Results
@@ -49,9 +49,9 @@ def counted(*cases, alone=None):
 )
 def test_a_claim_says_when_fewer_than_ten_runs_had_an_event(count, flag):
     about = counted({INCURSIONS: around(4)}, {INCURSIONS: having(count)}).about("incursions")
-    for claim in (about.sentences()[0], about.finding()):
-        assert "falls" in claim
-        assert re.findall(r"(?:none|only \d+) of \d+ runs had any", claim) == ([flag] if flag else [])
+    assert "lowers" in about.finding()
+    flags = re.findall(r"(?:none|only \d+) of \d+ runs had any", " ".join(about.answer().warnings))
+    assert flags == ([flag] if flag else [])
 
 
 def test_a_change_between_two_rare_cases_names_the_rarer():
@@ -59,9 +59,9 @@ def test_a_change_between_two_rare_cases_names_the_rarer():
     assert about.factorial.stated[0][0].change.few_runs == (2, RUNS)
 
 
-def test_an_undecided_change_claims_nothing_and_has_no_flag():
+def test_an_undecided_change_claims_nothing():
     text = counted({INCURSIONS: having(5)}, {INCURSIONS: having(6)}).about("incursions").answer().paragraph
-    assert "no clear difference" in text and "had any" not in text
+    assert "no clear difference" in text and "only 5 of 80" in text
 
 
 @pytest.mark.quick_cases(1)
@@ -82,7 +82,7 @@ def test_a_baseline_that_cancels_does_not_flag_a_change():
 
 def test_a_baseline_without_partners_is_known_to_have_no_exchange_of_fire():
     answer = counted({"exchanges": around(2)}, alone={"exchanges": 0}).about("fire", "Ukraine alone").answer()
-    assert "is 2.0 a year" in answer.paragraph and "had any" not in answer.paragraph
+    assert "from 0.0 to 2.0 a year" in answer.paragraph and "had any" not in answer.paragraph
 
 
 @pytest.mark.parametrize(("count", "is_percentage"), [(9, False), (10, True)])
@@ -91,8 +91,7 @@ def test_a_change_from_a_poorly_known_level_is_no_percentage(count, is_percentag
     results = counted({INCURSIONS: before}, {INCURSIONS: before + 1})
     about = results.about("incursions")
     assert (about._subject.words.percentage(about.factorial.stated[0][0]) == "100%") == is_percentage
-    levels = re.findall(r"is (\S+) a year if .* 20% of the time,? and (\S+) if .* 80%", about.sentences()[0])
-    assert np.allclose(np.array(levels, float), [[count / 10, count / 10 + 1]])
+    assert about.finding().endswith(f"from {count / 10:.1f} to {count / 10 + 1:.1f} a year.")
     assert LeadingEffect.of(about._experiment, "incursions", "").is_relative == is_percentage
     rise = results.estimate("incursions-change", 1, versus=0)
     assert rise.value == pytest.approx(10 / count)
@@ -102,7 +101,7 @@ def test_a_change_from_a_poorly_known_level_is_no_percentage(count, is_percentag
 def test_a_percentage_of_a_poorly_known_baseline_keeps_its_row_but_is_stated_in_its_own_units():
     about = counted({ATTACKS: around(3)}, alone={ATTACKS: having(2)}).about("major_attacks_change")
     answer = about.answer()
-    assert re.search(r"is 3\.0 a year.*only 2 of 80", answer.sentences[0])
+    assert re.search(r"to 3\.0 a year.*only 2 of 80", answer.paragraph)
     assert "11900" not in answer.paragraph and POORLY_KNOWN in answer.notes
     rows = answer_table(answer).query("compared_with == 'monitoring only' and quantity.str.contains('major')")
     rows = rows.set_index("unit")
@@ -114,12 +113,12 @@ def test_two_percentages_of_a_poorly_known_baseline_are_compared_in_their_own_un
     results = counted({ATTACKS: around(3)}, {ATTACKS: around(2)}, alone={ATTACKS: having(2)})
     about = results.about("major_attacks_change")
     assert math.isnan(about.main_effects()["low"].item())
-    assert re.search(r"the increase in .* is 3\.0 a year if .* and 2\.0 if .* 80%", about.answer().paragraph)
+    assert re.search(r"lowers the difference in .* from 3\.0 to 2\.0 a year", about.finding())
 
 
 FEWER_ATTACKS = {ATTACKS: around(2), INCURSIONS: around(12), STRIKES: around(15)}
 MORE_ATTACKS = {ATTACKS: around(3), INCURSIONS: around(10), STRIKES: around(20)}
-RISE = "local incursions rise from 10 to 12 a year"
+RISE = "Worse: local incursions, from 10 to 12 a year"
 
 
 @pytest.mark.quick_cases(1)
@@ -127,7 +126,7 @@ RISE = "local incursions rise from 10 to 12 a year"
 def test_a_rise_in_incursions_is_stated_beside_a_fall_in_attacks(quantity):
     answer = counted(MORE_ATTACKS, FEWER_ATTACKS).about(quantity).answer()
     text = answer.paragraph
-    assert re.search(r"major attacks [^.]*(\. The figure is )?3\.0 .*2\.0", text)
+    assert re.search(r"3\.0.*2\.0", answer.text(), re.DOTALL)
     assert RISE in text and "strikes" not in text
     changes = answer_table(answer).set_index("quantity")["estimate"]
     assert changes["change in the number of Russia's local incursions"] == pytest.approx(2)
@@ -135,11 +134,9 @@ def test_a_rise_in_incursions_is_stated_beside_a_fall_in_attacks(quantity):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("quantity", ["major_attacks", "survival", ["cost", "major_attacks"]])
-def test_a_rise_in_incursions_that_is_too_small_for_the_paragraph_is_still_printed(quantity):
+def test_a_slight_rise_in_incursions_is_stated_too(quantity):
     answer = counted(MORE_ATTACKS, FEWER_ATTACKS | {INCURSIONS: around(11)}).about(quantity).answer()
-    assert "but local incursions rise from 10 to 11 a year" in " ".join(
-        [answer.paragraph, *answer.footnotes()]
-    )
+    assert answer.also == ["Worse: local incursions, from 10 to 11 a year (at 80%)."]
 
 
 @pytest.mark.quick_cases(1)
@@ -153,7 +150,7 @@ def test_a_rise_in_incursions_is_stated_against_a_baseline(cases, quantity):
 def test_incursions_are_named_if_violence_rises_too():
     results = counted(MORE_ATTACKS | {"violence_before": around(10)}, FEWER_ATTACKS | {"violence_before": 15})
     answer = results.about("major_attacks").answer()
-    assert RISE in answer.paragraph and "violence during the cease-fire" in answer.footnotes()[0]
+    assert RISE in answer.paragraph and "Worse: violence" in answer.paragraph
 
 
 @pytest.mark.quick_cases(1)

@@ -2,32 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from types import SimpleNamespace
-
-import pytest
 
 from analysis.one_run.shortfall import share_below
 from ceasefire.page.article import texts
 from ceasefire.solvers.design.wording import gains
-from tests.support.invented_results import exact_sweep
-
-
-@pytest.mark.quick_cases(1)
-@pytest.mark.parametrize(
-    ("exact", "ending"),
-    [
-        ([96, 98], "slightly more .* is 96% if they never respond and 98% if .* always respond"),
-        (
-            [97.4, 97.6],
-            "almost no difference .* is 97 to 98% whether the partners never or always respond",
-        ),
-        ([97.12, 97.08], "almost no difference .* is 97% whether the partners never or always respond"),
-    ],
-)
-def test_a_sweep_claims_no_more_than_its_levels_of_survival_show(exact, ending):
-    results = exact_sweep(*(percent / 100 for percent in exact))
-    assert re.search(rf"{ending}\.$", results.answer().sentences[0])
 
 
 def test_a_shortfall_reads_as_less_than_what_is_required():

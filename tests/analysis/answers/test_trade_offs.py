@@ -7,11 +7,10 @@ from matplotlib.figure import Figure
 from matplotlib.text import Text
 
 from analysis.storage.range_values import with_range_values
-from analysis.wording.notes import GOOD_FAITH
 from experiments.sweep import scenario_at
 from experiments.uncertainty.parameter_sets import replication_scenario
+from tests.support.exhibits import number_in
 from tests.support.invented_results import ranking_of, simulated
-from tests.support.stated_numbers import percentages
 
 
 @pytest.fixture(scope="module")
@@ -23,13 +22,15 @@ def two_years():
 
 @pytest.mark.slow
 def test_the_leader_is_named_with_its_risk_and_that_of_the_runner_up(two_years):
-    cases, (levels, *_, risks) = ranking_of(two_years), two_years.answer().sentences
+    cases, exhibit = ranking_of(two_years), two_years.answer()
     assert (cases.best, cases.ranked) == (1, [1, 2, 0])
-    survival = [100 * two_years.estimate("lasts", point).value for point in cases.ranked]
-    assert percentages(levels)[:3] == pytest.approx(survival, abs=0.5)
-    assert percentages(risks) == pytest.approx([100 * two_years.estimate("war-by", 1).value], abs=0.05)
-    assert two_years.wording.subject(2) in risks
-    assert "within two years" in risks
+    survival = [100 * two_years.estimate("lasts", point).value for point in (1, 0, 2)]
+    assert [number_in(row[1]) for row in exhibit.rows[:3]] == pytest.approx(survival, abs=0.5)
+    assert number_in(exhibit.rows[0][-1]) == pytest.approx(
+        100 * two_years.estimate("war-by", 1).value, abs=0.05
+    )
+    assert "within two years" in " ".join(exhibit.heads[-1].split())
+    assert any("snapback, the risk of direct war is zero by assumption" in note for note in exhibit.caveats)
 
 
 @pytest.mark.slow
@@ -39,7 +40,7 @@ def test_charts_say_when_good_faith_is_assumed(bad_faith):
     for plot in (results.plot, results.plot_survival):
         texts = plot(Figure().subplots()).figure.findobj(Text)
         words = " ".join(word for text in texts for word in text.get_text().split())
-        assert (GOOD_FAITH.brief in words) == (bad_faith == 0)
+        assert ("good faith" in words) == (bad_faith == 0)
 
 
 @pytest.mark.slow
@@ -68,15 +69,16 @@ def test_two_factors_give_a_table_and_their_main_effects():
     results = simulated(parameters={"arrival_hours": [18, 19], "bad_faith": [0, 0.4, 0.8]}, runs=60, days=60)
     answer = results.answer()
     shares = results.tidy("survival").pivot(index="bad_faith", columns="arrival_hours", values="estimate")
-    assert [row[0] for row in answer.rows] == ["monitoring only", "Ukraine alone", "18 hours", "19 hours"]
-    assert [[cell.split()[0] for cell in row[1:]] for row in answer.rows[2:]] == (100 * shares.T).map(
-        "{:.0f}".format
-    ).to_numpy().tolist()
-    assert (
-        "fewer cease-fires" in answer.sentences[0]
-        and "bad faith by Russia becomes likelier" in answer.sentences[0]
+    assert [row[0] for row in answer.rows[:4]] == [
+        "18 hours, 0%",
+        "18 hours, 40%",
+        "18 hours, 80%",
+        "19 hours, 0%",
+    ]
+    assert [number_in(row[1]) for row in answer.rows[:6]] == pytest.approx(
+        [*(100 * shares.T).to_numpy().flat], abs=0.5
     )
-    assert all(f"{100 * share:.0f}" in answer.sentences[0] for share in shares.to_numpy().flat)
+    assert "bad faith from 0% to 80%" in answer.results[0] and " lowers " in answer.results[0]
 
 
 @pytest.mark.slow

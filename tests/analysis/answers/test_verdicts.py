@@ -11,8 +11,8 @@ import pytest
 
 import ceasefire
 from analysis.answers.advice import advice_notes
+from analysis.answers.exhibit_notes import TOO_FEW_RUNS
 from analysis.answers.quantity_results import QuantityResults
-from analysis.answers.words.level_words import TOO_FEW
 from analysis.documents.stored_answer.answer_files import answer_files
 from analysis.estimation.reported import Estimate
 from analysis.estimation.runs_needed import chance_of_verdict, deciding_multiple
@@ -20,7 +20,7 @@ from analysis.estimation.verdicts import SMALL_SHARE, Verdict, verdict_of
 from analysis.estimation.vocabulary import Measure
 from analysis.results import Results
 from analysis.talks.experiment import talks_experiment
-from analysis.wording.notes import ADVICE, SCALED_RISKS
+from analysis.wording.notes import SCALED_RISKS
 from experiments.designs.study import parse_study
 from experiments.designs.study_commands import command_in_folder, command_with_runs
 from tests.support.command_line import printed
@@ -33,7 +33,7 @@ UNCHANGED = (0, 0, 0.004)
 
 
 def advice_of(results):
-    return [note for note in results.answer().notes if note.topic == ADVICE]
+    return results.answer().advice
 
 
 def with_columns(results, **columns):
@@ -78,23 +78,21 @@ def test_each_quantity_declares_what_is_small(name, level, size):
 
 def test_a_small_but_certain_change_is_called_small_and_stays_clear_in_tables():
     results = invented(SCALE, UNCHANGED, (20, 0, 0.004))  # 20 of 4,000 runs are half a point
-    assert "makes almost no difference" in results.answer().sentences[0]
+    assert "about the same" in results.finding()
     assert results.about("survival").main_effects()["clear"].tolist() == [True]
     assert not advice_of(results)
 
 
 def test_a_fall_in_every_lasting_pair_is_a_fall():
     results = invented(SCALE, (32, 0, 0.004), (0, 40, 0.004), runs=80)
-    first_sentence = results.answer().sentences[0]
-    assert "fewer cease-fires" in first_sentence and percentages(first_sentence) == [90, 20, 0, 80]
+    assert "lowers" in results.finding() and percentages(results.finding()) == [20, 80, 90, 0]
 
 
 def test_an_undecided_change_has_both_levels_and_a_command_on_one_line():
     results = invented(SCALE, UNCHANGED, (6, 2, 0.004), runs=40)  # 20 and 24 of 40 runs last
-    levels, doubt = results.answer().sentences
-    assert "no clear difference" in levels and percentages(levels) == [50, 20, 60, 80]
+    assert "no clear difference" in results.finding() and percentages(results.finding()) == [20, 80, 50, 60]
     [effect] = results.about("survival").main_effects().itertuples()
-    assert f"up to {100 * effect.high:.0f} percentage points cannot be ruled out" in doubt
+    assert results.answer().rows[1][2] == f"+10 ({100 * effect.low:.0f} to {100 * effect.high:+.0f}), unclear"
     [advice] = advice_of(results)
     assert advice.command.startswith("ceasefire sweep --vary reliability=0.2,0.8 --runs ")
     assert f"  {advice.command}" in str(results).splitlines()
@@ -104,7 +102,7 @@ def test_an_undecided_change_has_both_levels_and_a_command_on_one_line():
 def test_a_change_without_an_interval_is_undecided_even_if_no_run_differs():
     results = invented(SCALE, UNCHANGED, UNCHANGED, runs=8)
     assert "makes no clear difference" in results.finding()
-    assert TOO_FEW in results.answer().sentences
+    assert TOO_FEW_RUNS in results.answer().warnings
 
 
 @pytest.mark.slow
@@ -191,10 +189,10 @@ def test_the_command_for_a_results_folder_runs_there_as_printed(tmp_path, monkey
     assert extended.named == study.named
 
 
-def test_an_undecided_risk_has_both_levels_in_the_table_and_no_sentence():
+def test_an_undecided_risk_has_both_levels_in_the_table_and_no_line():
     results = invented(SCALE, (0, 0, 0.0), (0, 0, 0.007), runs=8)
     answer = results.answer()
-    assert [row[-1].split()[0] for row in answer.rows[-2:]] == ["0.0%", "0.7%"]
+    assert [row[-1] for row in answer.rows[:2]] == ["0.0%", "0.7%"]
     assert "direct war" not in answer.paragraph
 
 
@@ -207,23 +205,20 @@ def lasting_longer():
     return with_outcomes(SCALE, lambda point: (point["reliability"], 1, 0.05))
 
 
-def test_rates_have_two_significant_digits(lasting_longer):
-    results = with_columns(lasting_longer, violations_5=(0.124, 0.057))
-    cells = [cell.split()[0] for row in results.answer().rows[-2:] for cell in row]
-    assert "0.12" in cells and "0.057" in cells
+def test_a_small_rate_has_two_significant_digits(lasting_longer):
     rising = with_columns(lasting_longer, violations_5=(0.057, 0.124))
     assert "from 0.06 to 0.12 a year" in rising.answer().paragraph
 
 
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("factor", "is_stated"), [(1.02, False), (1.2, True)])
-def test_a_small_change_takes_no_sentence_and_disagrees_with_nothing_but_keeps_its_rows(
+def test_a_small_change_takes_no_line_and_disagrees_with_nothing_but_keeps_its_rows(
     lasting_longer, factor, is_stated
 ):
     results = with_columns(lasting_longer, violations_5=(1, factor), violence_before=(20, 20 * factor))
     answer = results.answer()
     assert ("major attacks" in answer.paragraph) == is_stated
-    assert ("violence during" in " ".join(answer.footnotes())) == bool(answer.to_explain) == is_stated
+    assert bool(answer.to_explain) == is_stated
     changes = [row.relative_change for row in answer.numbers() if row.relative_change]
     assert changes[0] == pytest.approx(factor - 1, abs=0.002)
     assert any(row.is_change and "intensity" in row.quantity for row in answer.numbers())
@@ -246,15 +241,20 @@ def gains_in_talks(*cases):
 def test_an_answer_about_gains_first_compares_the_same_talks_and_then_says_that_more_agree():
     gains = np.linspace(0.2, 0.4, 30)
     answer = gains_in_talks(gains, [*gains, *[0.0] * 30])
-    [shared] = answer.sentences
-    assert "Ukraine's gain from a deal is unchanged in the 30 talks that agree in both cases" in shared
-    assert "he chance of an agreement rises from 30% to 60%" in " ".join(answer.footnotes())
-    assert [row[1].split()[0] for row in answer.rows[-2:]] == ["0.30", "0.15"]
-    assert [row[1].split(", ")[-1] for row in answer.rows[-2:]] == ["30 agreements", "60 agreements"]
+    shared, overall = answer.results[:2]
+    assert (
+        "(talks: the 30 that agree in both cases)" in shared and "lowers" not in shared and "0.30" in shared
+    )
+    assert "lowers" in overall and "from 0.30 to 0.15" in overall
+    assert any("same agreements" in warning and "from 30% to 60%" in warning for warning in answer.warnings)
+    assert [row[0].split(", ")[-1] for row in answer.rows[:2]] == ["30 agreements", "60 agreements"]
 
 
 def test_a_mean_over_one_agreement_has_its_count_and_no_interval():
     answer = gains_in_talks([0.23], [0.23, 0.41])
-    assert [row[1] for row in answer.rows[-2:]] == ["0.23, 1 agreement", "0.32, 2 agreements"]
-    assert "in the one negotiation that agrees in both cases" in answer.sentences[0]
-    assert "rises" not in answer.paragraph
+    assert [(row[0].split(", ")[-1], row[1]) for row in answer.rows[:2]] == [
+        ("1 agreement", "0.23"),
+        ("2 agreements", "0.32"),
+    ]
+    assert "(" not in answer.rows[1][2]
+    assert "raises" not in answer.paragraph

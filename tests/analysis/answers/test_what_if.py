@@ -17,7 +17,6 @@ from matplotlib.figure import Figure
 from analysis.answers.changes import open_answer
 from analysis.estimation.over_assumptions import OverAssumptions
 from analysis.results import Results
-from analysis.wording.setting_words import describe_settings
 from ceasefire import load
 from ceasefire.api.sweeps import compare
 from environment.errors import CeasefireError
@@ -40,8 +39,8 @@ def folder(what_if, tmp_path):
 
 def test_the_answer_names_changes_and_settings_and_can_be_reopened(what_if, folder):
     answer = what_if.answer()
-    assert describe_settings(CHANGES) in answer.sentences[0]
-    assert answer.settings == describe_settings({"violator": "strongly"})
+    assert "Germany" in answer.results[0] and "reliability" in answer.results[0]
+    assert [line.rpartition(": ")[2] for line in answer.given] == ["40 days", "high", "yes)", "41%)"]
     assert load(folder).answer() == answer
     before, after, difference = what_if.tidy("cost")["estimate"]
     assert before > after and difference == pytest.approx(after - before)
@@ -49,12 +48,11 @@ def test_the_answer_names_changes_and_settings_and_can_be_reopened(what_if, fold
     assert stored == [before, after]
 
 
-def test_the_chart_has_the_printed_intervals(what_if):
+def test_the_chart_has_the_intervals_of_the_levels(what_if):
     axes = what_if.plot(Figure().subplots())
     rows = what_if.tidy("survival")[["p05", "p95"]].to_numpy()[:2]
-    for bar, (low, high), cells in zip(axes.collections, rows, what_if.answer().rows[1:3], strict=True):
+    for bar, (low, high) in zip(axes.collections, rows, strict=True):
         assert bar.get_segments()[0][:, 0] == pytest.approx([low, high])
-        assert cells[1].endswith(f"({100 * low:.0f} to {100 * high:.0f})")
 
 
 @pytest.mark.usefixtures("svg_only")
@@ -81,10 +79,10 @@ def test_the_command_in_the_memo_repeats_the_what_if(what_if, folder, tmp_path):
     texts = [
         each.text.replace("\N{MINUS SIGN}", "-") for each in Document(str(tmp_path / "memo.docx")).paragraphs
     ]
-    assert texts[1] == what_if.answer().paragraph
-    words = shlex.split(texts[-1].removeprefix("To reproduce: ceasefire"))
+    [command] = [text for text in texts if "ceasefire compare" in text]
+    words = shlex.split(command.partition("ceasefire ")[2])
     again = printed(*words, "--out", "out", "--resume", "--workers", "1", cwd=tmp_path)
-    assert texts[1] in " ".join(again.split()) and not (folder / "quarantine").exists()
+    assert what_if.finding() in " ".join(again.split()) and not (folder / "quarantine").exists()
     assert "figures/estimates.png" in again and [*folder.rglob("*.png")] == [folder / "figures/estimates.png"]
 
 
@@ -115,11 +113,11 @@ def test_a_memo_states_only_the_assumptions_that_are_unchanged(what_if):
 
 
 @pytest.mark.parametrize("seed", range(3))
-def test_the_chart_draws_the_range_that_the_paragraph_gives(what_if, seed):
+def test_the_chart_draws_the_range_that_the_result_gives(what_if, seed):
     draw = np.random.default_rng(seed)
     set_effects = draw.normal(draw.uniform(-0.1, 0.1), 0.05, (200, 1)) + draw.normal(0, 0.01, (200, 4))
     varied = replace(what_if, over_assumptions=OverAssumptions(9, set_effects, {}, {}))
-    [sentence] = [each for each in varied.answer().sentences if "other plausible assumptions" in each]
+    sentence = varied.answer().results[1].partition("averages")[2].replace("90%", "")
     sizes = re.compile(r"\d+(?:\.\d+)?").findall
     _, panel = varied.plot(Figure((7.4, 3), layout="constrained").subplots()).figure.axes
     lines = [segment[:, 0] for each in panel.collections for segment in each.get_segments()]
@@ -128,7 +126,7 @@ def test_the_chart_draws_the_range_that_the_paragraph_gives(what_if, seed):
     for axes in (panel, varied.plot(Figure().subplots())):
         words = " ".join(word for text in axes.texts for word in text.get_text().split())
         drawn = re.search(r"other assumptions: \S+ points \(.*?\)", words)[0]
-        assert [*map(float, sizes(drawn))] == [*map(float, sizes(sentence.replace("zero", "0")))]
+        assert [*map(float, sizes(drawn))] == [*map(float, sizes(sentence))]
 
 
 def test_the_chart_shows_the_printed_difference_with_its_interval(what_if):
