@@ -24,6 +24,7 @@ def test_the_cheapest_change_must_be_clear_and_gain_five_points():
     assert [*table["clear"]] == [False, True, True, False, True]
     assert [row[0] for row in results.answer().rows if row[2].endswith("unclear")] == ["noisy"]
     assert (results.wording.cases.ranked[0], results.wording.worthwhile) == (2, [4, 2])
+    assert "Cheapest clear gain of at least 5 points: “cheap”." in results.answer().caveats
     assert table.loc["cheap", "cost"] == pytest.approx(35)
     drawn = {line.get_label(): line.get_xdata()[0] for line in results.plot(Figure().subplots()).lines}
     assert [drawn[case] for case in cases] == [*table["change"][[*cases]]]
