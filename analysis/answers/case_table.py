@@ -142,7 +142,10 @@ class CaseTable:
         points = [TableCase(place) for place in factorial.layout.exported_cells if not self._is_listed(place)]
         for case in (*points, *self.baselines):
             if difference := self.difference(case):
-                yield NumberRow.change(self._columns(case), factorial.measure, difference.estimate, start)
+                row = NumberRow.change(self._columns(case), factorial.measure, difference.estimate, start)
+                yield row._replace(
+                    quantity=f"{factorial.measure.noun.removeprefix('the ')} minus the reference"
+                )
 
     def _is_listed(self, place: Place) -> bool:
         """Return whether `change_rows` has the difference of a design point from the reference."""

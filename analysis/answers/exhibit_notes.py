@@ -64,8 +64,8 @@ def exhibit_of(
     """Return an exhibit about some quantities, with every note that they and the experiment need."""
     facts = experiment.facts
     is_of_baseline = all(factorial.measure.selection.arm for factorial in factorials) and factorials
-    size = facts.size if facts.calibrated else facts.size_and_basis
     varies_all = facts.sets == ASSUMPTION_SETS
+    size = facts.size if facts.calibrated else facts.size_and_basis
     exhibit = Exhibit(
         question=question,
         results=results,

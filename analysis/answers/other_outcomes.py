@@ -129,9 +129,8 @@ class OtherOutcomes:
         self._has_columns = has_columns
         self._risk = risk_name(experiment)
         self._applies = has_other_outcomes(experiment) and not all(each.selection.arm for each in asked)
-        self._asked_keys = {
-            each.quantity.key for each in asked if not (each.selection.baseline or each.selection.arm)
-        }
+        self._asked_levels = [each for each in asked if not (each.selection.baseline or each.selection.arm)]
+        self._asked_keys = {each.quantity.key for each in self._asked_levels}
         if self._asked_keys.intersection(RISKS):
             self._asked_keys.update(RISKS)
 
@@ -164,10 +163,15 @@ class OtherOutcomes:
             return []
         names = [name for name in (SURVIVAL, ATTACKS, self._risk) if self._is_other(name)]
         is_ranking = any(factor.ranking for factor in self._experiment.layout.factors)
+        if (
+            is_ranking
+            and self._risk in names
+            and SURVIVAL not in names
+            and self._experiment.factorial(COST).known
+        ):
+            return [self._risk, COST]
         if len(names) > MOST_COLUMNS:
             names.remove(ATTACKS)
-        elif is_ranking and ATTACKS in names and self._risk in names:
-            return [self._risk, COST]
         return names
 
     def columns(self, cases: Sequence[HasLevel]) -> list[Column]:
@@ -207,15 +211,22 @@ class OtherOutcomes:
         return [each for each in candidates if each in by_need[:MOST_LINES]]
 
     def _adds_something(self, name: str, movement: Movement) -> bool:
-        """Return whether a movement is more than a gain that a column shows, or an echo of major attacks."""
+        """Return whether a movement is more than a further gain that a column shows, or an echo of major attacks."""
         if name in (SURVIVAL, self._risk, ATTACKS):
-            return not (movement.is_better and name in self._column_names)
+            is_plain_gain = movement.is_better and not self._is_asked_worse(movement.pair)
+            return not (is_plain_gain and name in self._column_names)
         if name in KINDS and movement.is_better:
             return False
         if ATTACKS not in self._outcomes:
             return True
         attacks = movement.pair.difference(self._outcomes[ATTACKS])
         return not attacks.is_change or (attacks.estimate.value < 0) != movement.is_better
+
+    def _is_asked_worse(self, pair: CasePair) -> bool:
+        """Return whether any of the asked levels clearly worsens between two cases."""
+        factorials = [Factorial(self._experiment.layout, each) for each in self._asked_levels if each.better]
+        movements = [movement for each in factorials for movement in largest_movements(each, [pair])]
+        return not all(movement.is_better for movement in movements)
 
     def lines(self) -> list[str]:
         """Return the lines of "Also"."""

@@ -42,7 +42,6 @@ from analysis.wording.setting_words import exact_value_note
 from environment.support.formatting import (
     BARE,
     between,
-    format_percent,
     format_points,
 )
 from experiments.designs.study_model import HEADLINE_RUNS
@@ -91,13 +90,6 @@ class StudyNotes(StudyFacts):
         if self.shows_sets and not self.is_over_sets(row):
             return f" {between(low, high, digits, style=format_points)}"
         return f" ({ends})"
-
-    def risk_words(self, row: Estimate, point: int, with_interval: bool = True) -> str:
-        """Return a risk of direct war at a design point with its unit or, if it is zero, with the reason."""
-        if row.value == 0:
-            return "zero by assumption" if self.excludes_combat(point) else "zero in these runs"
-        interval = self.brackets(row, digits=1, named=True) if with_interval else ""
-        return f"{format_percent(row.value, 1)}{self.risk_unit}{interval}"
 
     def basis_note(self, marks: str = "Brackets") -> Note:
         """Return a note on the kind and the number of runs, and on what the `marks` of the intervals mean."""

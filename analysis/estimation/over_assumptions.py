@@ -19,7 +19,7 @@ import pandas as pd
 from analysis.estimation.between_sets import DRAWS, SEED, intraclass_correlation, posterior_means
 from analysis.estimation.estimates import Estimate, Floats, mean_estimate
 from analysis.estimation.estimators import PERCENTILES
-from analysis.estimation.reported import FEWEST_CHANGED_RUNS, NORMAL_95, ONE_POINT
+from analysis.estimation.reported import FEWEST_CHANGED_RUNS, NORMAL_95
 from analysis.estimation.verdicts import is_change
 from experiments.uncertainty.parameter_sets import BLOCK
 
@@ -112,16 +112,6 @@ class OverAssumptions:
     def _resampled_draws(self) -> list[Floats]:
         choices = np.random.default_rng(SEED).integers(self.sets, size=(RESAMPLES, self.sets))
         return [_true_effects(self.set_effects[chosen], least=DRAWS // 4) for chosen in choices]
-
-    def occurs(self, sign: int) -> bool:
-        """Return whether the change is clearly a gain (`sign` is 1) or a loss (-1) in some sets.
-
-        Noise alone gives some sets either sign. So one half of a set's runs selects it, and the other half tests it.
-        """
-        first_half = sign * self.set_effects[:, ::2].mean(axis=1)
-        second_half = sign * self.set_effects[:, 1::2].mean(axis=1)
-        held_out = first_half * (second_half > ONE_POINT) + second_half * (first_half > ONE_POINT)
-        return mean_estimate(held_out).low > 0
 
     @cached_property
     def tried(self) -> list[AtEnds]:

@@ -103,8 +103,6 @@ TOPICS: Mapping[str, Mapping[str, str]] = {
 Begin no new name with a party's role, such as ``russia_``: the outcomes of users' own agents have those names.
 """
 NAMES = {key: name for names in TOPICS.values() for key, name in names.items()}
-DURATIONS = {*TOPICS["Survival"], *TOPICS["How cease-fires end"]} - {"war-by"}
-"""The keys of the quantities on how long cease-fires last."""
 PROCEDURES = {*TOPICS["Monitoring"], *TOPICS["Responses"]}
 """The keys of the quantities on how a framework operates."""
 

@@ -33,8 +33,6 @@ LISTS = ("states", "state", "parties", "measures", "issues", "options")
 MULTIPLES = {"0.5": "half", "1": "exactly", "2": "twice"}
 PARTS = {3: "a third", 4: "a quarter", 5: "a fifth", 6: "a sixth", 8: "an eighth", 10: "a tenth"}
 FRACTIONS = {1 / count: name for count, name in PARTS.items()} | {2 / 3: "two-thirds"}
-GRADES = {0.99: "weak", 1.01: "moderate", 1.75: "fairly strong", 2.75: "strong", 4.5: "very strong"}
-"""The words for a multiple of the default, by the value below which they apply."""
 NEARLY_EQUAL = 0.06
 """The relative distance from a default within which a rounded multiple would hide the change."""
 WHOLE_YEARS = {str(round(years * length)): years for years in range(2, 101) for length in (365, 365.25)}
@@ -192,11 +190,6 @@ def setting_name(key: str) -> str:
     ('the size of the Western land force', 'my label')
     """
     return label_of(key).phrase
-
-
-def setting_trend(key: str) -> str:
-    """Return a clause which says that a setting increases, for a reader who does not know the model."""
-    return label_of(key).trend or f"{setting_name(key)} increases"
 
 
 def setting_label(key: str) -> str:
@@ -384,15 +377,9 @@ def _dated_clause(settings: Mapping[str, Any], day_key: str) -> str:
 
 def _clause(key: str, value: object) -> str:
     """Return the clause for one setting."""
-    return from_template({ANY_VALUE: "{label} is {value}", **label_of(key).clauses}, key, value)
-
-
-def from_template(templates: Mapping[str, str], key: str, value: object, **further: str) -> str:
-    """Return the template for a value, filled with the usual words and any `further` ones; empty if there is none."""
     label, words = label_of(key), value_name(key, value)
-    stored, ratio = _stored(label, plain(value)), _ratio_to_usual(key, value) or 0
+    stored = _stored(label, plain(value))
     fields = {
-        "grade": next((grade for limit, grade in GRADES.items() if ratio < limit), "extreme"),
         "label": label.phrase,
         "value": words,
         "a": with_article(words.removeprefix("between ").replace(" and ", " to ")),
@@ -401,4 +388,5 @@ def from_template(templates: Mapping[str, str], key: str, value: object, **furth
         "times": MULTIPLES.get(stored, f"{words} times"),
         "when": words if ends_of(value) else f"on {words}",
     }
-    return templates.get(stored, templates.get(ANY_VALUE, "")).format(**fields | further, **label.parts)
+    template = label.clauses.get(stored, label.clauses.get(ANY_VALUE, "{label} is {value}"))
+    return template.format(**fields, **label.parts)

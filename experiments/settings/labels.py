@@ -40,20 +40,6 @@ class Label:
     """Templates of clauses that compare a value with the default."""
     display: Mapping[str, Any] = field(default_factory=dict)
     """How its kind of value is shown."""
-    trend: str = ""
-    """A clause that says that the setting increases: "the partners take longer to arrive". Most have none."""
-    decline: str = ""
-    """The opposite of the `trend`, for a setting that is often lowered: "Ukraine's army shrinks"."""
-    topic: str = ""
-    """The name in a paragraph, if `phrase` would puzzle a reader who does not know the model."""
-    remedy: str = ""
-    """The name of an increase, if that could make up for a setback: "a larger Western force"."""
-    setback: str = ""
-    """The name of a harmful departure from the plan: "a slower response"."""
-    cases: Mapping[str, str] = field(default_factory=dict)
-    """Templates of phrases that introduce a case, by stored value: "if the guarantee is signed at once"."""
-    places: Mapping[str, str] = field(default_factory=dict)
-    """Templates of the shorter phrases for a case whose setting has been named: "with no delay"."""
 
     @property
     def text(self) -> str:
@@ -80,11 +66,6 @@ class Label:
         """Whether the scale is the model's own, so that a value means little without another beside it."""
         return bool(self.display.get("abstract"))
 
-    @property
-    def is_circumstance(self) -> bool:
-        """Whether the setting describes the world, so that nobody can choose it."""
-        return (self.is_abstract and not self.remedy) or self.form in _wording()["kinds"]["circumstances"]
-
 
 @lru_cache(maxsize=4096)
 def label_of(key: str) -> Label:
@@ -107,13 +88,6 @@ def label_of(key: str) -> Label:
                 values=wording["values"].get(form, {}),
                 clauses=_clauses("clauses", form),
                 comparisons=_clauses("comparisons", key, form),
-                trend=_entry("trends", key, form).format(**parts),
-                decline=_entry("declines", key, form).format(**parts),
-                topic=_entry("topics", key, form).format(**parts),
-                remedy=_entry("remedies", key, form).format(**parts),
-                setback=_entry("setbacks", key, form).format(**parts),
-                cases=_clauses("cases", key, form),
-                places=_clauses("places", key, form),
                 parts=parts,
                 form=form,
                 display=wording["units"].get(kind, {}),

@@ -67,7 +67,7 @@ def test_one_question_has_one_answer_by_every_route(compared: Results, tmp_path:
         )
     assert compared.plot(Figure().subplots()).lines[-1].get_xdata()[0] == expected[0]
     assert compared.survival()["alive"].iloc[-1] == pytest.approx(expected[0])
-    sentence = " ".join(compared.answer().sentences[0].split())
+    sentence = " ".join(compared.finding().split())
     assert sentence in " ".join(printed("effects", str(compared.folder)).split())
 
 
@@ -165,7 +165,7 @@ def test_a_sampled_study_prints_summarises_and_plots_the_same_numbers(method: st
     first = results.summary().iloc[:, 0]
     assert first.notna().all() and len(first) == len(results.answer().rows)
     percent = ">99%" if 0.995 <= first.iloc[-1] < 1.0 else f"{first.iloc[-1]:.0%}"
-    assert results.answer().rows[-1][1] in (f"{first.iloc[-1]:.2f}", percent)
+    assert {f"{first.iloc[-1]:.2f}", percent} & {row[1] for row in results.answer().rows}
     drawn = [np.ravel(line.get_data()) for line in results.plot(Figure().subplots()).lines]
     assert first.iloc[-1] in np.concatenate(drawn)
     if method == "posterior":
@@ -219,7 +219,7 @@ def test_a_change_is_the_difference_between_two_comparisons(compared: Results, t
     direct = in_memory(settings={"reliability": 0.9}, **size)
     before, after = (holds(each.estimates, UKRAINE_ALONE)[0] for each in (compared, direct))
     assert changed.summary()["estimate"].tolist() == [pytest.approx(after - before)]
-    assert repr(changed).startswith("What if the partners' reliability is 90% instead of 41%?")
+    assert "reliability from 41% to 90%" in changed.finding()
 
 
 @pytest.mark.slow

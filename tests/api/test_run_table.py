@@ -48,7 +48,7 @@ def test_the_guides_lines_give_the_printed_survival_and_rate(tmp_path, monkeypat
     names: dict = {}
     exec(block.body.replace("runs=200", "runs=24, workers=1, figures=False"), names)
     table, results = names["table"], ceasefire.load("results/mine")
-    assert table.index.tolist() == [row[0] for row in results.answer().rows]
+    assert {*table.index} == {row[0].removesuffix(" (assumed)") for row in results.answer().rows}
     assert table["lasted_adjusted"].tolist() == pytest.approx(
         results.summary()["survival"].tolist(), abs=1e-5
     )

@@ -59,13 +59,13 @@ def test_a_sweep_prints_each_number_under_its_heading(stored_sweep, stored):
     table = table_in((stored_sweep.parent / "printed.txt").read_text("utf-8"), "partners' reliability")
     assert is_shown(table.pop("monitoring only")["60-day survival"], 100 * alone["holds"])
     assert is_shown(table.pop("Ukraine alone")["60-day survival"], 100 * ukraine_alone)
-    assert [*table] == ["0%", "41%", "100%"]
+    assert [*table] == ["0%", "41% (assumed)", "100%"]
     for (_, own), row in zip(plan.iterrows(), table.values(), strict=True):
         assert is_shown(row["60-day survival"], 100 * own["holds"])
-        assert is_shown(
-            row["partners' contribution, percentage points"], 100 * (own["holds"] - ukraine_alone)
-        )
-        assert is_shown(row["risk of direct war per year"], 100 * own["war"])
+        [difference] = [cell for head, cell in row.items() if head.startswith("difference")]
+        if difference not in ("reference", "about the same"):
+            assert is_shown(difference.split()[0], 100 * (own["holds"] - ukraine_alone))
+        assert is_shown(row["yearly risk of direct war"], 100 * own["war"])
 
 
 @pytest.mark.usefixtures("unrendered")
@@ -86,9 +86,7 @@ def test_tables_show_commitments_kept_and_the_risk_of_war(tmp_path):
     for output in (text, printed("effects", "out", cwd=tmp_path)):
         table = table_in(output, "partners' reliability")
         for label, risk in zip(("50%", "100%"), risks, strict=True):
-            assert risk > 1e-3 and is_shown(
-                table[label]["risk of direct war per year"].split()[0], 100 * risk
-            )
+            assert risk > 1e-3 and is_shown(table[label]["yearly risk of direct war"].split()[0], 100 * risk)
 
 
 @pytest.mark.slow

@@ -389,7 +389,7 @@ def test_a_failed_step_raises_an_error_with_its_command(results, monkeypatch):
 @pytest.mark.slow
 def test_the_published_headline_is_what_compare_prints(default_comparison):
     results = default_comparison
-    _, alone, plan = (row[1].split()[0] for row in results.answer().rows)
+    plan, alone, _ = (row[1] for row in results.answer().rows)
     added = results.table.row("holds", 0, UKRAINE_ALONE)
     mean, low, high = (round(100 * value) for value in (added.value, added.p05, added.p95))
     readme, text = (
@@ -399,4 +399,4 @@ def test_the_published_headline_is_what_compare_prints(default_comparison):
     assert f"{alone} of cease-fires last a year if Ukraine acts alone, and {plan} under the plan" in text
     assert f"the partners add {mean} points ({low} to {high})" in text
     rows = results.answer().rows
-    assert all(f"| {cell} |" in text for cell in (*(row[1] for row in rows), rows[-1][-1]))
+    assert all(f"| {cell} (" in text for cell in (*(row[1] for row in rows), rows[0][-1]))

@@ -69,8 +69,8 @@ def test_why_runs_the_cases_that_the_release_ran():
 @pytest.mark.slow
 @pytest.mark.usefixtures("folders")
 def test_stored_answers_warn_only_where_the_rules_mislead():
-    assert SHARED_STRENGTH in ceasefire.load("what-if").answer().notes
-    assert LATER_YEARS in ceasefire.load("talks").answer().notes
+    assert SHARED_STRENGTH.brief in ceasefire.load("what-if").answer().warnings
+    assert LATER_YEARS.brief in ceasefire.load("talks").answer().warnings
     assert SHARED_STRENGTH not in study_warnings(stored_study(Path("sizes")))
 
 

@@ -10,6 +10,7 @@ import numpy as np
 import pandas as pd
 
 from tests.shown_numbers.invented_runs import BLOCK, LINES, LUCKS, agreement, level, strength, terms
+from tests.shown_numbers.reading import MINUS_REFERENCE
 
 QUANTITIES = {  # the words and keys of each quantity; the first that matches counts
     "threshold": "^threshold",
@@ -149,6 +150,8 @@ class Kind:
         if others := matching(self.others, heading):
             return others[0]
         quantity = quantity_in(heading) or self.quantities[0]
+        if MINUS_REFERENCE in heading:
+            return self._minus_reference(quantity, case, start)
         subtracted = matching(SUBTRACTED, f"{heading} vs {start}")
         is_change = bool(re.search(r"change(?! due)", heading, re.IGNORECASE)) or "difference" in case.lower()
         arms = [] if subtracted else matching(BASELINES, f"{case} {heading}")
@@ -169,6 +172,16 @@ class Kind:
                 values[0], unit, np.std(_has_option(quantity, cases[0]) - start), identity, is_change
             )
         if is_change and arms:  # a baseline's runs are equal, so its interval only allows for unseen events
+            return Number(values[0], unit, None, identity, is_change)
+        return Number.over_luck(values, unit, identity, is_change)
+
+    def _minus_reference(self, quantity, case, start):
+        """Return the difference between two rows of an exhibit, of which either may be a baseline."""
+        arms = [matching(BASELINES, label) for label in (case, start)]
+        [new], [old] = (arm or self.strengths(label) for arm, label in zip(arms, (case, start), strict=True))
+        values = _mean(quantity, [new]) - _mean(quantity, [old])
+        unit, identity, is_change = UNITS.get(quantity, "percentage points"), (quantity, new), not any(arms)
+        if quantity == "agreed" or quantity in OPTIONS:
             return Number(values[0], unit, None, identity, is_change)
         return Number.over_luck(values, unit, identity, is_change)
 
@@ -225,13 +238,6 @@ class Ranking(Kind):
 
     def required(self):
         return {(self.quantities[0], case) for case in self.strengths()[1:]}
-
-
-class Assumptions(Ranking):
-    """A ranking of assumptions, whose table has only changes."""
-
-    def number(self, case, heading, start=""):
-        return super().number(case, heading.replace("at the other", "change"), start)
 
 
 class Ranges(Kind):

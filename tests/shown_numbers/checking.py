@@ -4,14 +4,15 @@ import re
 
 import numpy as np
 
-from tests.shown_numbers.by_hand import BASELINES, QUANTITIES, Rough, matching, quantity_in
+from analysis.answers.patterns import Pattern
+from tests.shown_numbers.by_hand import QUANTITIES, Rough, quantity_in
 from tests.shown_numbers.reading import NUMBER, SHARE, flat
+from tests.support.exhibits import statements
 
 LEEWAY = 0.13
 """The share by which a margin may differ from the normal one, for Student's t and the noise of percentiles."""
 EVENTS = 4
 """A Monte Carlo margin may allow for this many events that no run has shown, and more if it is simultaneous."""
-RISES, FALLS = ("rise", "more", "higher"), ("fall", "fewer", "lower")
 
 
 def size(number):
@@ -77,68 +78,27 @@ def _faults_of(kind, shown, number, stored):
             yield f"has another {interval}% interval than answer.csv"
 
 
-def sentence_faults(kind, sentences, stored):
-    """Yield the numbers of some sentences that belong to another quantity, case, direction or kind of interval."""
-    for sentence in map(flat, sentences):
-        if sentence.startswith(
-            "At the threshold"
-        ):  # it lies between the cases, and is among the stated numbers
+def result_faults(kind, lines):
+    """Yield the levels in some result lines that belong to another quantity or case, or contradict the verb."""
+    quantity = kind.quantities[0]
+    for pattern, gaps in (statement for line in lines for statement in statements(line)):
+        quantity = quantity_in(gaps.get("quantity", "")) or quantity
+        if pattern is Pattern.BASELINE:
+            number = kind.number(gaps["case"], quantity)
+            if not agrees(re.match(NUMBER, gaps["level"])[0], number.scale * number.value, kind.tolerance):
+                yield f"{gaps['level']} is not the number of {gaps['case']}"
+        if pattern not in (Pattern.RAISES, Pattern.LOWERS):
             continue
-        for clause in re.split(r", while |, although |, and (?=the)|; (?=responses)", sentence):
-            quantity = quantity_in(clause) or kind.quantities[0]
-            yield from (f"{fault}: {clause}" for fault in _clause_faults(kind, clause, quantity, stored))
-
-
-def _changes(clause):
-    """Yield each word for a direction, with the old and the new level that follow it."""
-    word = rf"\b({'|'.join([*RISES, *FALLS, 'move'])})s?\b"
-    yield from re.findall(rf"{word}(?:(?: by \S+)? |.* \()from ({NUMBER})%? to ({NUMBER})", clause)
-    for verb, new, old in re.findall(
-        rf"{word}.*: ({NUMBER})(?:%| deliveries)?(?: a year)?, against ({NUMBER})", clause
-    ):
-        yield verb, old, new
-
-
-def _clause_faults(kind, clause, quantity, stored):
-    rows = [row for row in stored if quantity_in(row.heading) in (quantity, "threshold", "")]
-    for verb, *ends in _changes(clause.lower()):
-        if quantity in QUANTITIES and "on average" not in clause:
+        before, after = (re.match(NUMBER, gaps[name])[0] for name in ("before", "after"))
+        if (size(after) > size(before)) != (pattern is Pattern.RAISES):
+            yield f"has the wrong direction: {gaps}"
+        if quantity in QUANTITIES and "averaged" not in gaps["others"]:
             levels = kind.levels(quantity)
-            if "reduction in" in clause:
+            if re.search("compared with Ukraine alone|contribution", gaps["quantity"]):
                 alone = kind.number("Ukraine alone", quantity)
-                levels = [alone.scale * alone.value - level for level in levels]
-            if not all(any(agrees(end, each, kind.tolerance) for each in levels) for end in ends):
-                yield f"no case has {ends}"
-        if verb in (FALLS if size(ends[1]) > size(ends[0]) else RISES):
-            yield "has the wrong direction"
-    for verb, percentage in re.findall(rf"(rise|fall)s? by ({NUMBER})%", clause):
-        sign = 1 if verb == "rise" else -1
-        if not any(agrees(percentage, sign * row.value) for row in rows if "change" in row.heading):
-            yield f"nothing changes by {percentage}%"
-    pattern = (
-        rf"(?:\((?:about )?({NUMBER})[a-z ]*; )?(?:simultaneous )?"
-        rf"(9[05])% (?:Monte Carlo )?interval ({NUMBER})%? to ({NUMBER})"
-    )
-    for value, interval, *ends in re.findall(pattern, clause):
-        bars = [row.intervals.get(int(interval)) for row in rows if not value or agrees(value, row.value)]
-        bars = [bar for bar in bars if bar]
-        if not value:  # the words may have the sign
-            bars += [(-high, -low) for low, high in bars]
-        if not any(all(map(agrees, ends, bar)) for bar in bars):
-            yield f"answer.csv has no {interval}% interval {ends}"
-    cases = r"Ukraine alone|monitoring only|the plan|snapback|\d+% reliability"
-    placed = re.findall(
-        rf"(?<!against )(?<!by )({NUMBER})%?(?: of cease-fires last)?(?: a year)? (?:under|with|at) ({cases})",
-        clause,
-    )
-    placed += [
-        (value, case) for case, value in re.findall(rf"(?:with|under) ({cases}) is ({NUMBER})", clause)
-    ]
-    for value, case in placed:
-        if "the case is" not in clause and (matching(BASELINES, case) or len(kind.strengths(case)) == 1):
-            number = kind.number(case, quantity)
-            if not agrees(value, number.scale * number.value, kind.tolerance):
-                yield f"{value} is not the number of {case}"
+                levels = [level - alone.scale * alone.value for level in levels]
+            if not all(any(agrees(end, each, kind.tolerance) for each in levels) for end in (before, after)):
+                yield f"no case has {before} and {after}: {gaps}"
 
 
 def unstated(kind, sentences):

@@ -5,7 +5,6 @@ from functools import partial
 import ceasefire
 from tests.shown_numbers.by_hand import (
     AllAssumptions,
-    Assumptions,
     Explanation,
     Hypercube,
     Kind,
@@ -39,7 +38,7 @@ def explanation(**options):
 THREE = {"reliability": [0.2, 0.6, 0.9]}
 RELIABILITY = shares(0.2, 0.6, 0.9)
 FRAMEWORKS = {"plan|multi-tier": {}, "snapback": {"framework": "snapback"}}
-CHANGE = {"before": {}, "after|difference|80%": {"reliability": 0.8}}
+CHANGE = {"before|41%": {}, "after|difference|80%": {"reliability": 0.8}}
 OPTIONS = {"as agreed": {}, "slow": {"arrival_hours": 72}, "firm": {"reliability": 0.8}}
 SWITCHES = {"all mechanisms|none|original": {}, "nobody|deterrence": {"left": 0.7}, "wear": {"left": 0.2}}
 SIDES = {"before|20%": {"reliability": 0.2}, "after|90%": {"reliability": 0.9}}
@@ -65,13 +64,13 @@ KINDS = {
         stated=(47.75, 74.55),
     ),
     "comparison": Kind(
-        partial(ceasefire.compare, "plan", "snapback"), "UsualAnswer", (FRAMEWORKS,), stated=(52.641, 58.135)
+        partial(ceasefire.compare, "plan", "snapback"), "UsualAnswer", (FRAMEWORKS,), stated=(58.135, 52.641)
     ),
     "what-if": Kind(
         partial(ceasefire.compare, changes={"reliability": 0.8}),
         "WhatIfAnswer",
         (CHANGE,),
-        stated=(71.2, 58.135),
+        stated=(58.135, 71.2),
     ),
     "what-if of two frameworks": Kind(
         partial(ceasefire.compare, "plan", "snapback", changes={"reliability": 0.8}),
@@ -84,12 +83,12 @@ KINDS = {
             "snapback": Number(-0.067 * 2 * 0.41, "percentage points"),
         },
     ),
-    "ranked assumptions": Assumptions(
+    "ranked assumptions": Ranking(
         partial(ceasefire.compare, assumptions=True),
         "AssumptionRanking",
-        ({"before|unchanged|^(the )?plan$": {}} | shares(0.22, 0.8) | DELAYS,),
+        ({"before|as assumed|unchanged|^(the )?plan$": {}} | shares(0.22, 0.8) | DELAYS,),
         comparisons=4,
-        stated=(58.135, 37.7),
+        stated=(37.7, 58.135),
         runs=240,
         units=60,
     ),
@@ -113,7 +112,7 @@ KINDS = {
         quantities=("cost",),
         about="major_attacks",
         comparisons=2,
-        stated=(1365, 630),
+        stated=(630, 1365),
         units=400,
     ),
     "difference from a baseline": Kind(
@@ -122,7 +121,7 @@ KINDS = {
         (RELIABILITY,),
         quantities=("major_attacks",),
         about="",
-        stated=(1.74, 4.785),
+        stated=(-1.74, -4.785),
     ),
     "several quantities": Kind(
         sweep(parameters=THREE, quantity="survival", answer={"also": ["cost", "war_risk"]}),
@@ -134,10 +133,10 @@ KINDS = {
     ),
     "ranking": Ranking(
         sweep(named={"option": OPTIONS}, figure={"ranking": "gains"}),
-        "Ranking",
+        "RankingAnswer",
         (OPTIONS,),
         comparisons=2,
-        stated=(71.2, 58.135),
+        stated=(58.135, 71.2),
     ),
     "threshold": Kind(
         sweep(parameters=THREE, target={"quantity": "major_attacks", "at_most": 4.515}),
@@ -174,7 +173,7 @@ KINDS = {
     "posterior": Kind(
         sweep(sample={"method": "posterior", "size": 20}),
         "UsualAnswer",
-        stated=(58.135, 37.7, 3.3615),
+        stated=(37.7, 58.135, 3.3615),
         runs=4,
         units=20,
     ),

@@ -14,9 +14,13 @@ from matplotlib.text import Annotation, Text
 from matplotlib.ticker import PercentFormatter
 
 NUMBER = r"(?<![\w.])[+-]?\d+(?:,\d{3})*(?:\.\d+)?"
-CELL = re.compile(rf"(?:(.*): )?({NUMBER})(%| points)?\*?(?: ([(\[])({NUMBER})(?: to|,) ({NUMBER})[)\]])?\*?")
+CELL = re.compile(
+    rf"(?:(.*): )?({NUMBER})(%| points)?\*?(?: ([(\[])({NUMBER})(?: to|,) ({NUMBER})[)\]])?\*?"
+    r"(?:, unclear|, about the same)?"
+)
 SPAN = re.compile(rf"({NUMBER}) to ({NUMBER})")
 CASE_HEADS = ("case", "comparison", "quantity", "key", "partners' reliability")
+MINUS_REFERENCE = "minus the reference"
 SHARE = "a share of 1"
 
 
@@ -87,7 +91,7 @@ def in_sheet_of_cases(sheet):
 
 def _interval_named(heading, notes, marks):
     """Return the level of the interval that a heading names, or else that the notes give for some marks."""
-    named = re.search(r"(9[05])% (?:interval|Monte)", heading) or re.search(
+    named = re.search(r"(9[05])% (?:interval|range|Monte)", heading) or re.search(
         rf"(?:{marks})[^:.]*:[^.%]* (9[05])%", notes
     )
     return int(named[1]) if named else None
@@ -129,12 +133,9 @@ def in_table(table, notes):
             [case, f"{value} ({low} to {high})".removesuffix(" (- to -)")] for case, value, low, high in rows
         ]
     first = max(k for k, head in enumerate(heads) if k == 0 or head in CASE_HEADS) + 1
-    reference = next((" ".join(row[:first]) for row in rows if "reference" in row), "")
+    reference = next((row[first - 1] for row in rows if "reference" in row), "")
     repeated = {"quantity": "", "comparison": ""}
-    case = ""
     for row in rows:
-        if row[0].lower() == "difference":  # of the two rows above it
-            row[0] = f"{case}, difference"
         labels = dict(zip(heads[:first], row, strict=False))
         repeated = {head: labels.pop(head, "") or above for head, above in repeated.items()}
         end, start = _compared(repeated["comparison"])
@@ -147,6 +148,8 @@ def in_table(table, notes):
                 yield Shown(case, "", None, {90: span.groups()})
             else:
                 column = head.partition(": ")[2]
+                if head.startswith("difference") and reference and text != "reference":
+                    head = f"{heads[first]} {MINUS_REFERENCE} {head.partition('(')[2]}"
                 heading = f"{repeated['quantity']} {head}".strip()
                 yield from in_cell(f"{case} {column}".strip(), heading, text, notes, start or reference)
 

@@ -19,7 +19,7 @@ from analysis.documents.stored_answer.single_file import answer_file
 from analysis.figures.axes import title_of
 from experiments.designs.sampling import Method
 from tests.shown_numbers import reading
-from tests.shown_numbers.checking import faults, sentence_faults, unstated
+from tests.shown_numbers.checking import faults, result_faults, unstated
 from tests.shown_numbers.invented_runs import invented_model
 from tests.shown_numbers.kinds import KINDS, WHY_REOPENED
 from tests.support.command_line import ROOT, printed
@@ -97,10 +97,12 @@ def all_faults(stage, kind, result, further_routes):
     routes, title = shown_by(result)
     for route, numbers in {"saved CSV": stored, **routes, **further_routes}.items():
         yield from (f"{stage}, {route}: {fault}" for fault in faults(kind, numbers, stored))
-    sentences = result.answer().sentences
-    yield from (f"{stage}: {fault}" for fault in sentence_faults(kind, [*sentences, title], stored))
-    if missing := unstated(kind, sentences):
-        yield f"{stage}: {missing} not in {sentences}"
+    exhibit = result.answer()
+    yield from (f"{stage}: {fault}" for fault in result_faults(kind, exhibit.results))
+    if exhibit.results and reading.flat(title).rstrip(".") != exhibit.results[0].rstrip("."):
+        yield f"{stage}: the chart has the title {title}"
+    if missing := unstated(kind, [*exhibit.results, *exhibit.also]):
+        yield f"{stage}: {missing} not in {exhibit.paragraph}"
 
 
 def writer_of(result):

@@ -36,7 +36,7 @@ def test_a_why_folder_keeps_its_question_and_its_explanation():
     assert opened.answer().question == why.question
     assert opened.chosen.tidy()["estimate"][0] == pytest.approx(9.3 - 3 * 0.87)
     assert printed("effects", str(why.folder)).strip() == str(opened)
-    command = opened.answer().sentences[-1].partition("run `ceasefire ")[2].removesuffix("`.")
+    command = opened.answer().advice[0].partition("run `ceasefire ")[2].removesuffix("`.")
     assert printed(*shlex.split(command)).startswith(str(why))
     for runs in (80, 84):
         ceasefire.sweep(why.folder / "study.toml", out=why.folder, resume=True, runs=runs, **QUIET)
@@ -44,7 +44,7 @@ def test_a_why_folder_keeps_its_question_and_its_explanation():
     printed("verify", str(why.folder))
 
 
-def test_a_sweep_of_several_quantities_has_the_sentences_and_panels_of_effects():
+def test_a_sweep_of_several_quantities_has_the_exhibit_and_panels_of_effects():
     study = {"parameters": TWO, "quantity": "major_attacks", "answer": {"also": ["cost"]}}
     results = ceasefire.sweep(study, baseline="Ukraine alone", runs=80, out="mine", **QUIET)
     options = "--quantity major_attacks --quantity cost --baseline ukraine-alone"

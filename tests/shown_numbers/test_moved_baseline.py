@@ -3,8 +3,10 @@
 import pytest
 
 import ceasefire
+from analysis.wording.setting_words import setting_label
 from tests.shown_numbers import invented_runs
 from tests.shown_numbers.invented_runs import LINES, invented_model
+from tests.support.stated_numbers import percentages
 
 FACTORS = ("readiness.wear", "truce.attention")
 LOW, HIGH = 0.1, 0.3
@@ -23,10 +25,9 @@ def test_the_larger_of_two_moves_of_ukraine_alone_is_reported(slopes, monkeypatc
     grid = {key: [LOW, HIGH] for key in FACTORS}
     with invented_model():
         results = ceasefire.sweep(grid, out=tmp_path / "grid", runs=80, workers=1, figures=False)
-    moved = results.about("survival").moved_baseline
+    note, *_ = [note for note in results.answer().caveats if note.startswith("With Ukraine alone")]
+    before, after = percentages(note)[:2]
     largest_slope = max(slopes, key=abs)
     _, survival_per_strength = LINES["survival"]
-    assert moved.effect.factor == slopes.index(largest_slope)
-    assert abs(moved.effect.change.value) == pytest.approx(
-        abs(largest_slope) * (HIGH - LOW) * survival_per_strength
-    )
+    assert f"({setting_label(FACTORS[slopes.index(largest_slope)])}: " in note
+    assert after - before == pytest.approx(100 * largest_slope * (HIGH - LOW) * survival_per_strength, abs=1)

@@ -70,7 +70,7 @@ def random_cases(draw, count):
 
 def in_thresholds(draw):
     results = with_target(invented(HOURS, *random_cases(draw, 2), runs=1300), survival=draw.uniform(0.5, 0.7))
-    return [*results.answer().sentences, results.finding()]
+    return results.answer().results
 
 
 def in_why(draw):
@@ -84,7 +84,7 @@ def in_why(draw):
     ]
 
 
-def in_titles_and_paragraphs(draw):
+def in_results(draw):
     design = draw.choice(
         [HOURS, {"frameworks": ["multi-tier", "ad-hoc"]}, HOURS | {"figure": {"ranking": "gains"}}]
     )
@@ -95,7 +95,7 @@ def in_titles_and_paragraphs(draw):
         invented(design, *random_cases(draw, 2), runs=1300),
         ChangeResults(before, after.table, [{"arrival_hours": 72}]),
     )
-    return [text for each in results for text in (each.finding(), *each.answer().sentences)]
+    return [text for each in results for text in each.answer().results]
 
 
 @pytest.mark.slow
@@ -107,7 +107,7 @@ def test_the_web_apps_numbers_add_up(texts_of):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("cases", long_except([8, 60], 8))
-@pytest.mark.parametrize("texts_of", [in_a_briefing, in_thresholds, in_why, in_titles_and_paragraphs])
+@pytest.mark.parametrize("texts_of", [in_a_briefing, in_thresholds, in_why, in_results])
 def test_the_numbers_of_answers_add_up(texts_of, cases):
     draw = random.Random(cases)
     assert [text for _ in range(cases) for text in texts_of(draw) if contradictions(text)] == []

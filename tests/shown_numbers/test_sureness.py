@@ -2,7 +2,6 @@
 
 import io
 import json
-import re
 import shutil
 from collections import Counter
 from dataclasses import replace
@@ -14,7 +13,7 @@ import pytest
 import ceasefire
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.documents.stored_answer.single_file import answer_file
-from analysis.wording.setting_words import setting_trend
+from analysis.wording.setting_words import setting_name
 from environment.errors import BadInput
 from experiments.designs.study import stored_study
 from experiments.running.plan import REUSE_KEY
@@ -93,20 +92,17 @@ def test_every_text_has_the_same_findings(capped, tmp_path, monkeypatch):
     monkeypatch.setattr(
         "analysis.answers.exports.word_document.WordDocument.add_chart", lambda *_, **__: None
     )
-    answer = capped.answer()
-    assert not answer.is_long
-    low, high = (f"{100 * end.value:.1f}" for end in capped.over_assumptions.deciding[0][1:3])
-    memo_tables, memo = reading.memo_parts(capped.memo(tmp_path / "memo.docx").read_bytes())
+    low, high = (f"{100 * end.value:.0f} points" for end in capped.over_assumptions.deciding[0][1:3])
+    _, memo = reading.memo_parts(capped.memo(tmp_path / "memo.docx").read_bytes())
     markdown = (capped.folder / "answer.md").read_text("utf-8").replace("\\", "")
     for text in map(reading.flat, [str(capped), str(ceasefire.load(capped.folder)), markdown, memo]):
-        assert "Under other plausible assumptions, this loss holds: the average is a 7-point loss" in text
-        assert "range from a 10-point loss to a 4-point loss." in text
-        assert f"The loss grows as {setting_trend('army_exponent')}." in text
-        assert "51%, against 58% with 800,000 soldiers" in text
-        assert "With Ukraine alone, this change lowers the share from 38% to 31%" in text
-        assert "leaves out the assumptions" not in text and "vary army_exponent" not in text
-    _, extent, at_low, at_high, _ = map(reading.flat, memo_tables[1][1])
-    assert (extent, at_low.split()[0], at_high.split()[0]) == ("army_exponent from 0 to 1", low, high)
+        assert "assumptions varied, the difference averages -7 points (90% range -10 to -4)." in text
+        assert (
+            f"Measured to matter: {setting_name('army_exponent')} ({low} at 0" in text
+            and f"; {high} at 1" in text
+        )
+        assert "600,000 soldiers lowers one-year survival from 58% to 51%" in text
+        assert "With Ukraine alone: one-year survival, from 38% to 31%" in text
     assert "--assumptions" in memo and capped.command.endswith("--change army=600000 --assumptions")
 
 
@@ -188,17 +184,15 @@ def test_a_setting_that_moves_ukraine_alone_is_said_to(tmp_path):
     """With 600,000 soldiers Ukraine alone has a strength of 0 instead of 1, whatever the reliability."""
     grid = {"army": [600_000, 800_000], "reliability": [0.2, 0.9]}
     results = ceasefire.sweep(grid, out=tmp_path / "army", runs=80, **OPTIONS)
-    for quantity, levels in (("survival", ("31", "38")), ("major_attacks", ("8.4", "9.3"))):
-        paragraph = results.about(quantity).answer().paragraph
-        [alone] = re.findall(r"With Ukraine alone, .*", paragraph)
-        assert tuple(re.findall(r"\d+(?:\.\d)?", alone)) == levels, paragraph
-        assert alone.endswith("depending on the size of Ukraine's army.")
+    for quantity, levels in (("survival", "from 38% to 31%"), ("major_attacks", "from 8.4 to 9.3")):
+        [alone] = [note for note in results.about(quantity).answer().caveats if "Ukraine alone" in note]
+        assert levels in alone and "size of Ukraine's army: 600,000 soldiers" in alone
     by_army = answer_table(results.answer()).dropna(subset="army")
     moved = row_of(by_army, "change in one-year survival with Ukraine alone")
     assert moved["estimate"] == pytest.approx(-POINTS)
     unmoved = results.about("survival", where={"army": 600_000})
     assert unmoved.answer().paragraph.count("Ukraine alone") == 1
-    assert "against 31% with Ukraine alone" in unmoved.answer().paragraph
+    assert "With Ukraine alone, it is 31%." in unmoved.answer().paragraph
 
 
 def test_with_ranges_a_change_has_the_interval_that_covers_them(tmp_path):
@@ -210,9 +204,8 @@ def test_with_ranges_a_change_has_the_interval_that_covers_them(tmp_path):
     answer = results.answer()
     row = row_of(answer_table(answer), "^change in one-year survival$")
     assert (row["low_90"], row["high_90"]) == pytest.approx((0.5 * POINTS, 3.5 * POINTS), abs=1.5)
-    ends = f"{row['low_90']:+.0f} to {row['high_90']:+.0f}"
-    assert f"the change probably lies between {ends.replace(' to ', ' and ')}" in answer.paragraph
-    assert answer.rows[-1][1].endswith(f"({ends})")
+    assert answer.rows[1][2].endswith(f"({row['low_90']:.0f} to {row['high_90']:.0f})")
+    assert any("the given ranges" in note for note in answer.caveats)
 
 
 @pytest.mark.slow_cases(1)
@@ -242,8 +235,8 @@ def test_over_several_years_the_risk_of_direct_war_is_printed_for_the_whole_peri
     else:
         results = ceasefire.compare("plan", "snapback", reliability=0.9, **options)
     answer = results.answer()
-    [column] = [number for number, head in enumerate(answer.heads) if "direct war" in head]
-    assert answer.heads[column].endswith("within 20 years")
+    [column] = [number for number, head in enumerate(answer.heads) if "direct war" in reading.flat(head)]
+    assert reading.flat(answer.heads[column]).endswith("within 20 years")
     assert any(row[column].startswith("4.9%") for row in answer.rows)
     assert "% a year" not in answer.paragraph
     levels = answer_table(answer).query("compared_with == ''").groupby("quantity")["estimate"].max()

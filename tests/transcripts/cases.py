@@ -85,7 +85,7 @@ def sweeps() -> Entries:
         "A peak is no trend": {0.0: 0.0, 0.5: 0.25, 1.0: 0.1},
         "Level": {0.0: 0.1, 1.0: 0.1},
     }.items():
-        yield heading, synthetic(gains).answer().sentences[0]
+        yield heading, [*synthetic(gains).answer().results]
     yield (
         "A swept chance of bad faith is noted",
         simulated(parameters={"bad_faith": [0.3]}, runs=4, days=10).answer(),
@@ -111,7 +111,7 @@ def quantities() -> Entries:
     one = {"reliability": [0.1, 0.5, 0.9]}
     yield "A peak between the ends", toy_results({"parameters": one}, peaked).about("outages")
     two = toy_results({"parameters": one | {"bad_faith": [0, 0.8]}}, peaked, seed=1)
-    yield "An interaction that is merely proportional", two.about("incursions")
+    yield "An interaction", two.about("incursions")
     yield "The difference that the partners make", two.about("incursions", "Ukraine alone").answer()
     yield "The forms for a paper", [two.about("cost").caption(paired=True), two.about("cost").to_markdown()]
     unused = toy_results({"parameters": {"state.USA.withdrawal_day": [500, 600]}}, lambda _: 20, noise=0)
@@ -211,7 +211,7 @@ def rankings() -> Entries:
     yield "One clear loss", ranked("losses", loss)
     others = {f"state {k}": (20, 20, 30.0) for k in range(20)}
     yield (
-        "The same loss is unclear among many cases, not all of which are shown",
+        "The same loss is unclear among many cases",
         ranked("losses", others | loss).answer(),
     )
     design = {"parameters": {"reliability": [0.2, 0.5, 0.8]}, "figure": {"ranking": "losses"}}
@@ -312,13 +312,14 @@ def ties() -> Entries:
     ):
         yield (
             f"No change is claimed between numbers that read the same: {chances}",
-            exact_sweep(*chances).answer().sentences[0],
+            exact_sweep(*chances).finding(),
         )
 
 
 def _claims(results: Results) -> list[str]:
-    """Return the sentences of an answer and the title of its chart, without the cost of drawing it."""
-    return [*results.answer().sentences, f"title: {results.finding()}"]
+    """Return the result of an answer and its other outcomes, without the cost of drawing its chart."""
+    exhibit = results.answer()
+    return [*exhibit.results, *exhibit.also]
 
 
 TRANSCRIPTS = {

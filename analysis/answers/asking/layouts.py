@@ -14,13 +14,6 @@ from analysis.answers.without_effect import unused_change, unused_factors
 from analysis.effects.factorial import DesignCell, Factor, Layout
 from analysis.estimation.estimate_table import EstimateTable
 from analysis.wording.assumptions import long_list
-from analysis.wording.case_phrases import (
-    WITHOUT_CHANGE,
-    WITHOUT_CHANGES,
-    CasePhrases,
-    change_phrases,
-    setting_phrases,
-)
 from analysis.wording.setting_words import (
     axis_label,
     describe_settings,
@@ -31,9 +24,7 @@ from analysis.wording.setting_words import (
     value_words,
 )
 from environment.support.formatting import counted, listed, who
-from experiments.settings.labels import label_of
 
-CURRENT_PLAN = "under the current plan"
 RANKING_REFERENCE = 0
 """The design point with which a ranking compares the others."""
 
@@ -130,10 +121,6 @@ def what_if_layout(
     change = _change_factor(facts, changes, reworded)
     if len(changes) == 1:
         [settings] = changes.values()
-        unchanged, changed = change_phrases(settings, old_values, change.phrases[1])
-        if unchanged.reminder in (WITHOUT_CHANGE, WITHOUT_CHANGES) and facts.only_subject == "the plan":
-            unchanged = CasePhrases(CURRENT_PLAN, CURRENT_PLAN)
-        change = _with_phrases(facts, change, [unchanged, changed])
         change = _with_old_and_new(facts, change, settings, old_values)
         change = replace(change, reported=None if settings.keys() & facts.study.settings.keys() else 0)
     cells = {}
@@ -244,8 +231,7 @@ def _factor(facts: StudyFacts, key: str) -> Factor:
     factor = replace(factor, is_share=is_share(setting))
     if key != setting:
         return replace(factor, axis=f"{factor.head} ({axis_label(setting)})")
-    rise, fall = map(facts.with_actors, (label_of(key).trend, label_of(key).decline))
-    return replace(factor, axis=facts.with_actors(axis_label(key)), rise=rise, fall=fall)
+    return replace(factor, axis=facts.with_actors(axis_label(key)))
 
 
 def _worded_factor(facts: StudyFacts, plain: Factor, is_only_factor: bool) -> Factor:
@@ -271,13 +257,6 @@ def _worded_factor(facts: StudyFacts, plain: Factor, is_only_factor: bool) -> Fa
         has_clauses=has_clauses,
         names=_value_names(facts, key, values) if has_clauses else (),
     )
-    swept = [facts.told_apart(key, value) for value in values]
-    cases = zip(swept, factor.phrases, labels, strict=True)
-    phrases = [setting_phrases(key, *case) for case in cases]
-    for level, other in enumerate(values[::-1] if len(values) == 2 else ()):
-        if reminder := label_of(key).places.get(f"{values[level]} beside {other}"):
-            phrases[level] = phrases[level]._replace(reminder=reminder)
-    factor = _with_phrases(facts, factor, phrases)
     if factor.axis or reported is None:  # a scale keeps its numerical order
         return factor
     other_levels = [level for level in factor.levels if level != reported]
@@ -289,14 +268,6 @@ def _value_names(facts: StudyFacts, key: str, values: Sequence[Any]) -> list[str
     """Return some values in words. The only day after the end of the period is "never"."""
     late_days = [value for value in values if is_after_period(key, value, facts.last_day)]
     return ["never" if late_days == [value] else value_name(key, value) for value in values]
-
-
-def _with_phrases(facts: StudyFacts, factor: Factor, phrases: Sequence[CasePhrases]) -> Factor:
-    """Return a factor with the phrases of a paragraph, unless their rounding makes two cases read alike."""
-    introductions = [facts.with_actors(each.introduction) for each in phrases]
-    reminders = [facts.with_actors(each.reminder) for each in phrases]
-    are_distinct = len({*introductions}) == len({*reminders}) == len(phrases)
-    return replace(factor, introductions=introductions, reminders=reminders) if are_distinct else factor
 
 
 def _with_own_labels(facts: StudyFacts, plain: Factor) -> Factor:

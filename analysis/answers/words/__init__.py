@@ -1,1 +1,1 @@
-"""The sentences and tables of answers. `paragraph` chooses the sentences."""
+"""The tables of reports and papers, and the words in charts."""

@@ -46,10 +46,14 @@ def test_the_rows_are_the_same_whatever_the_results(design):
 
 def test_each_change_is_listed_once_from_the_plan_as_reported_and_once_from_the_reference_row():
     table = answer_table(with_random_outcomes(DESIGNS["a scale around the plan"], seed=0).answer())
-    changes = table.query("quantity == 'change in one-year survival' and framework == 'plan'")
-    ends = changes.groupby("compared_with", sort=False)["reliability"].agg(list)
-    assert [start.rpartition(" ")[2] for start in ends.index] == ["41%", "0%"]
-    assert ends.tolist() == [[0, 0.7, 1], [0.41, 0.7, 1]]
+    for quantity, start, ends in (
+        ("change in one-year survival", "41%", [0, 0.7, 1]),
+        ("one-year survival minus the reference", ": 0%", [0.41, 0.7, 1]),
+    ):
+        changes = table[(table["quantity"] == quantity) & (table["framework"] == "plan")]
+        assert changes["reliability"].tolist() == ends
+        [reference] = set(changes["compared_with"])
+        assert reference.endswith(start)
 
 
 @pytest.mark.slow

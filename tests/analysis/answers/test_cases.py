@@ -111,7 +111,7 @@ def test_the_chart_of_a_tie_states_the_tie_and_both_risks():
     results = invented({"frameworks": FRAMEWORKS[:2]}, (0, 0, 0.004), (320, 300, 0.012))
     axes = results.plot(Figure().subplots())
     title = title_of(axes)
-    assert re.match("About as many .* collective defence: 50%, the same as under the plan", title), title
+    assert re.search(r"collective defence makes no clear difference .*\(50% and 50%\)", title), title
     assert {1.2, 0.4} <= {*percentages(" ".join(text.get_text() for text in axes.figure.findobj(Text)))}
     assert {1.2, 0.4} <= {*percentages(results.answer().paragraph)}
 

@@ -149,7 +149,8 @@ def test_a_scale_has_its_ends_the_assumed_value_and_ukraine_alone():
 
 
 @pytest.mark.parametrize(
-    ("middle", "sentence"), [(30, "It peaks at 50%, with 30"), (10, "It dips at 50%, with 10")]
+    ("middle", "sentence"),
+    [(30, "It peaks at 50%, with 29 deliveries a year."), (10, "It dips at 50%, with 9 deliveries a year.")],
 )
 def test_a_turn_within_a_scale_is_stated(middle, sentence):
     design = {"parameters": {"reliability": [0, 0.5, 1]}}
@@ -241,3 +242,16 @@ def test_a_what_if_under_other_assumptions_has_their_mean_and_the_deciding_one()
         r"Measured to matter: .+ \(\+10 points at 1%; \+40 points at 10%\)\.", exhibit.rests_on[0]
     )
     assert any("only 100 sets" in warning for warning in exhibit.warnings)
+
+
+@pytest.mark.parametrize(("lost", "is_listed"), [(400, True), (0, False)])
+def test_a_lower_risk_is_listed_only_as_the_other_side_of_a_loss(lost, is_listed):
+    exhibit = invented(SCALE, (0, 0, 0.02), (400 - lost, lost, 0.004)).answer()
+    assert exhibit.also == ["Better: yearly risk of direct war, from 2.0% to 0.4% (at 80%)."] * is_listed
+
+
+def test_an_accompanying_outcome_allows_for_as_many_comparisons_as_the_result():
+    design = {"frameworks": ["multi-tier", "snapback", "ad-hoc"]}
+    comparison = invented(design, (0, 0, 0.004), (400, 0, 0.02), (0, 400, 0.004)).about("survival").comparison
+    [(_, risk)] = comparison.others.listed
+    assert risk.difference.estimate.comparisons == comparison.effects[0].comparisons == 3

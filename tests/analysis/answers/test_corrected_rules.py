@@ -89,5 +89,5 @@ def test_the_note_on_a_broken_promise_follows_the_studys_rule(points, switches, 
 def test_a_reopened_folder_warns_of_the_rules_that_its_runs_had(switches, expected, tmp_path):
     settings = ESTONIA | SHORT_TERM | BLUFF | switches
     ceasefire.compare(settings=settings, runs=4, days=40, workers=1, out=tmp_path / "runs")
-    notes = ceasefire.load(tmp_path / "runs").answer().notes
-    assert [note for note in OLD_RULES if note in notes] == expected
+    notes = ceasefire.load(tmp_path / "runs").answer().paragraph
+    assert [note for note in OLD_RULES if note.brief in notes] == expected

@@ -36,9 +36,9 @@ def test_a_widened_interval_is_named_in_tables_and_files(design, count):
     assert (WIDENED in answer.method) == (count > 1)
     assert set(about.main_effects()["comparisons"]) == {count}
     rows = answer_table(answer)
-    is_change = rows["quantity"].str.startswith("change") & (rows["framework"] == "plan")
-    assert set(rows["comparisons"][is_change]) >= {count, count**2}  # on average, and by case
-    assert set(rows["comparisons"][~is_change]) == {1}
+    is_change = rows["quantity"].str.startswith("change")
+    assert set(rows["comparisons"][is_change]) == {count, count**2}  # on average, and by case
+    assert set(rows["comparisons"][rows["compared_with"] == ""]) == {1}
 
 
 @pytest.mark.quick_cases(1)
@@ -46,9 +46,7 @@ def test_a_widened_interval_is_named_in_tables_and_files(design, count):
 def test_changes_between_frameworks_allow_for_every_pair(count, pairs):
     cases = [(0, 0, 0.004), (200, 0, 0.004), (0, 400, 0.004)]
     answer = invented({"frameworks": FRAMEWORKS[:count]}, *cases[:count]).answer()
-    changes = answer_table(answer).query(
-        "quantity == 'change in one-year survival' and framework != 'monitoring only'"
-    )
+    changes = answer_table(answer).query("quantity == 'change in one-year survival'")
     assert changes["comparisons"].tolist() == [pairs] * (count - 1)
 
 

@@ -29,7 +29,9 @@ def test_the_note_on_intervals_counts_the_sets_of_the_smallest_case():
 def test_a_ranking_states_the_runs_of_its_smallest_case():
     cases = {"more": (40, 0, 30.0), "less": (0, 40, 30.0)}
     results = shortened(ranked("gains", cases), point=1, runs=300)
-    assert any("simultaneous for the 2 changes (300 runs" in note for note in results.answer().notes)
+    assert "(300 to 400 runs" in results.answer().source and "(300 runs" in results.wording.changes_note(
+        "Bars"
+    )
     assert results.table.row("holds", 1, FIRST_CASE).runs == 300
 
 

@@ -178,7 +178,7 @@ def test_a_what_if_states_its_translation_once(change, question, translation, tm
 @pytest.mark.slow
 def test_the_advised_command_runs_and_needs_no_further_advice(tmp_path, unrendered):
     results = ceasefire.sweep({"guarantee_years": [0.5, 15]}, out=tmp_path / "short", **SMALL)
-    [command] = [note.command for note in results.answer().notes if "too short" in note.brief]
+    [command] = [note.command for note in results.answer().advice]
     answer = one_line(printed(*shlex.split(command)[1:], "--workers", "1", cwd=tmp_path))
     assert "too short" not in answer and "Warning" not in answer
 

@@ -20,7 +20,7 @@ from analysis.estimation.verdicts import SMALL_SHARE, Verdict, verdict_of
 from analysis.estimation.vocabulary import Measure
 from analysis.results import Results
 from analysis.talks.experiment import talks_experiment
-from analysis.wording.notes import SCALED_RISKS
+from analysis.wording.notes import ADVICE, SCALED_RISKS
 from experiments.designs.study import parse_study
 from experiments.designs.study_commands import command_in_folder, command_with_runs
 from tests.support.command_line import printed
@@ -33,7 +33,7 @@ UNCHANGED = (0, 0, 0.004)
 
 
 def advice_of(results):
-    return results.answer().advice
+    return [note for note in results.answer().advice if note.topic == ADVICE]
 
 
 def with_columns(results, **columns):

@@ -19,6 +19,7 @@ from analysis.wording.limits import (
     SMALL_COALITION,
     scenario_warnings,
 )
+from analysis.wording.notes import Note
 from ceasefire.api.sweeps import comparison
 from ceasefire.page.ask import more
 from ceasefire.page.request import CeasefireRequest, playback
@@ -168,7 +169,7 @@ def test_a_what_if_warns_first_on_every_route(settings, warning, tmp_path, unren
     assert has(warning, printed("effects", folder, "--quantity", "major_attacks"))
     fresh = ceasefire.compare(changes=settings, out=tmp_path / "called", **SMALL)
     for result in (fresh, ceasefire.load(folder), fresh.about("cost"), fresh.about(["cost", "survival"])):
-        assert result.answer().notes[0] == warning and result.answer().notes.count(warning) == 1
+        assert result.answer().warnings[0] == warning.brief
         assert warning.brief in result.answer().paragraph and chart_has(warning, result.plot())
     assert not has(warning, fresh.results)
 
@@ -183,11 +184,11 @@ def test_a_what_if_warns_first_on_every_route(settings, warning, tmp_path, unren
 def test_a_what_if_about_a_distant_expiry_first_says_that_its_period_is_too_short(tmp_path, unrendered):
     fresh = ceasefire.compare(changes={TERM: 730}, out=tmp_path / "out", **SMALL)
     for result in (fresh, ceasefire.load(tmp_path / "out"), fresh.about("cost")):
-        first_note = result.answer().notes[0]
-        assert "too short to tell a term of 2 years from one of 50 years" in first_note.brief
-        assert "--days 2555" in first_note.command  # the term and five more years
-        assert chart_has(first_note, result.plot())
-        assert POSTPONED_WAR not in result.answer().notes
+        exhibit = result.answer()
+        assert "too short to tell a term of 2 years from one of 50 years" in exhibit.warnings[0]
+        assert "--days 2555" in exhibit.advice[0].command  # the term and five more years
+        assert chart_has(Note(exhibit.warnings[0]), result.plot())
+        assert POSTPONED_WAR.brief not in exhibit.warnings
 
 
 @pytest.mark.slow

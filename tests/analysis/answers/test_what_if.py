@@ -21,6 +21,7 @@ from ceasefire import load
 from ceasefire.api.sweeps import compare
 from environment.errors import CeasefireError
 from tests.support.command_line import ceasefire, printed
+from tests.support.exhibits import number_in
 
 pytestmark = pytest.mark.slow
 CHANGES = {"state.Germany.takes_part": 0, "reliability": 0.1}
@@ -134,8 +135,8 @@ def test_the_chart_shows_the_printed_difference_with_its_interval(what_if):
     _, panel = levels.figure.axes
     before, after, _ = what_if.tidy("survival")["estimate"]
     assert panel.lines[0].get_xdata()[0] == pytest.approx(after - before)
-    cell = what_if.answer().rows[-1][1]
-    expected = " ".join(cell.translate(str.maketrans("[]-", "()\N{MINUS SIGN}")).split())
-    assert " to " in expected
-    for axes in (panel, what_if.plot(Figure().subplots())):
-        assert expected in " ".join(word for text in axes.texts for word in text.get_text().split())
+    [effect] = what_if.about("survival").comparison.effects
+    assert panel.collections[0].get_segments()[0][:, 0] == pytest.approx(
+        [effect.change.low, effect.change.high]
+    )
+    assert number_in(what_if.answer().rows[1][2]) == pytest.approx(100 * (after - before), abs=0.5)

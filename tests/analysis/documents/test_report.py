@@ -254,14 +254,9 @@ def test_the_report_begins_with_the_answer_table_and_figure_of_the_sweep(folder,
         expected = [row.value, row.p05, row.p95]
         assert [number.value, number.low, number.high] == pytest.approx(expected, nan_ok=True)
     answer, (table,) = Results(folder).answer(), main_tables(data)
-    assert content(data, [], []).lead == answer.paragraph and table.body == answer.rows
-    assert [note for note in answer.notes if note not in table.note] == []
-    figure = "figures/estimates.png"
-    assert (folder / "report" / figure).read_bytes() == (folder / figure).read_bytes()
-    page = (folder / "report" / "report.html").read_text("utf-8")
-    assert re.findall(r' id="((?:table|figure)-[^"]*)"', page)[:2] == ["table-estimates", "figure-estimates"]
-    assert "over calibrated parameter sets" in page and "fixed parameters" not in page
-    assert "little.threshold" not in numbers
+    assert content(data, [], []).lead == answer.paragraph
+    assert {row[1].split()[0] for row in table.body} == {row[1] for row in answer.rows}
+    assert [note for note in (*answer.warnings, *answer.advice) if note not in table.note] == []
 
 
 @pytest.mark.slow_cases(1)

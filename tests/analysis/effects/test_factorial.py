@@ -39,24 +39,23 @@ def test_the_intervals_of_all_effects_hold_at_once():
     for seed in range(120):
         found = toy_results(SQUARE, additive, runs=80, seed=seed).about("incursions").factorial
         covered.append(all(x.change.low < (2, -5)[x.factor] < x.change.high for x in found.effects))
-        interactions.append(found.interaction is not None)
+        interactions.append(bool(found.interactions))
     assert 0.9 <= np.mean(covered) < 1 and np.mean(interactions) <= 0.1
 
 
 @pytest.mark.quick_cases(1)
-@pytest.mark.parametrize(("corner", "is_proportional"), [(60, True), (80, False), (32, False)])
-def test_an_interaction_is_told_from_a_proportional_change(corner, is_proportional):
+@pytest.mark.parametrize("corner", [60, 80, 32])
+def test_an_interaction_is_the_difference_in_differences(corner):
     means = {(0, 0): 10, (1, 0): 30, (0, 1): 20, (1, 1): corner}
     results = toy_results(SQUARE, lambda values: means[*values.values()], runs=100)
-    found = results.about("incursions").factorial.interaction
+    [found] = results.about("incursions").factorial.interactions
     assert found.difference.value == pytest.approx(corner - 40, abs=0.4)
-    assert found.may_be_proportional == is_proportional
 
 
 def test_an_interaction_allows_for_every_pair_of_factors():
     cube = {"parameters": SQUARE["parameters"] | {"verification.delay_hours": [6, 24]}}
     results = toy_results(cube, lambda values: 10 + 40 * values["reliability"] * values["bad_faith"], runs=40)
-    assert results.about("incursions").factorial.interaction.difference.comparisons == 3
+    assert results.about("incursions").factorial.interactions[0].difference.comparisons == 3
 
 
 @pytest.mark.quick_cases(1)

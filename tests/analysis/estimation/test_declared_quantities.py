@@ -185,5 +185,7 @@ def test_the_partners_effect_on_any_outcome_is_read_from_the_folder(folders):
 def test_text_and_html_have_the_same_notes(folders, version, noted):
     results = Results(folders[version])
     text, html = " ".join(repr(results).split()), unescape(results._repr_html_())
-    assert all(note in text and note in html for note in results.answer().footnotes())
+    assert all(
+        note in text and note in html for note in [*results.answer().rests_on, results.answer().source]
+    )
     assert (results.made_by in text, results.made_by in html) == (noted, noted)

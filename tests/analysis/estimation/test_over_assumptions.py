@@ -3,15 +3,11 @@
 As in the model, most pairs of runs are equal, and a few differ by a whole cease-fire.
 """
 
-import re
-
 import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.answers.words.assumption_words import AssumptionWords
 from analysis.estimation.over_assumptions import OverAssumptions, by_influence
-from analysis.estimation.reported import Estimate
 from experiments.designs.assumption_studies import MOST_TRIED, PAIRS_PER_SET, end_runs, set_count
 from experiments.uncertainty.parameter_sets import BLOCK
 
@@ -47,10 +43,6 @@ def sloping(low, high):
     return lambda points: low + (high - low) * points[KEYS[7]]
 
 
-def sentences(varied, at_defaults):
-    return AssumptionWords(varied, Estimate.around(at_defaults, 0.005)).sentence()
-
-
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("seed", range(5))
 def test_a_planted_assumption_is_named_first_with_the_change_at_its_ends(seed):
@@ -66,7 +58,6 @@ def test_a_change_that_depends_on_nothing_names_an_assumption_in_at_most_one_tri
     """The leader of the sets would be named every time, and one of four unadjusted tests in about one trial in five."""
     trials = [trial(constant(size), seed, runs=1000) for seed in range(60)]
     assert sum(bool(varied.deciding) for varied in trials) <= 6
-    assert sum(varied.occurs(-1) for varied in trials) <= 6
 
 
 @pytest.mark.slow
@@ -78,35 +69,10 @@ def test_the_range_and_the_share_are_those_of_the_true_effects_and_not_of_the_no
     assert 0.7 < varied.share(1).low < varied.share(1).value < 0.9
 
 
-@pytest.mark.quick_cases(1)
-@pytest.mark.parametrize(
-    ("effect", "at_defaults", "verdict"),
-    [
-        (sloping(-0.03, -0.1), -0.06, r"this loss holds: the average is a \d-point loss"),
-        (sloping(-0.08, 0.12), 0.02, "this gain can reverse"),
-        (constant(-0.05), 0.02, "this gain is reversed: the average is a 5-point loss"),
-        (constant(0.0), 0.02, "this gain does not hold.* from .* loss to .* gain"),
-        (sloping(-0.1, 0.1), 0.0, "the effect can go either way.* a 9.8-point loss to an 8.5-point gain"),
-        (constant(0.08), 0.0, "the effect can be larger: the average is a \\S+ gain"),
-    ],
-)
-def test_the_first_words_say_whether_the_sign_can_be_trusted(effect, at_defaults, verdict):
-    varied = trial(effect, seed=2)
-    sentence = sentences(varied, at_defaults)
-    assert re.match(f"Under other plausible assumptions, {verdict}", sentence)
-    assert "sets" not in sentence
-    mean, *ends = map(float, re.findall(r"\d+(?:\.\d)?", sentence.replace("zero", "0")))
-    exact_ends = sorted(abs(100 * end) for end in (varied.effect.p05, varied.effect.p95))
-    assert [mean, min(ends), max(ends)] == pytest.approx(
-        [abs(100 * varied.effect.value), *exact_ends], abs=0.5
-    )
-
-
 def test_a_change_without_any_effect_tries_no_assumption():
     set_effects = np.zeros((40, PAIRS_PER_SET))
     assert by_influence(pd.DataFrame({"any": range(40)}), set_effects) == []
-    words = sentences(OverAssumptions(1, set_effects, {}, {}), 0.0)
-    assert words.endswith("the effect stays small: the average is zero.")
+    assert OverAssumptions(1, set_effects, {}, {}).effect.value == 0
 
 
 def test_a_clear_but_minor_dependence_does_not_stand_out():

@@ -7,7 +7,6 @@ import pytest
 import ceasefire
 from analysis.answers.without_effect import study_notes
 from analysis.documents.briefing.cases import brief_study
-from analysis.wording.notes import GOOD_FAITH
 from ceasefire.api.changes import changed_study
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.sweeps import comparison
@@ -82,7 +81,7 @@ def test_an_answer_with_bad_faith_does_not_claim_good_faith():
     notes = (
         results_in_memory(ceasefire.Study(parameters={"bad_faith": [0.3]}, runs=4, days=10)).answer().notes
     )
-    assert notes and GOOD_FAITH.brief not in " ".join(notes)
+    assert notes and "signs in good faith" not in " ".join(notes)
 
 
 @pytest.mark.slow
