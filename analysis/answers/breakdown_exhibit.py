@@ -26,7 +26,7 @@ from environment.support.formatting import listed
 MOST_CASES = 3
 """The cases and baselines that have a column."""
 MOST_ROWS = 60
-VISIBLE_SHARE = 0.02
+VISIBLE_SHARE = 0.001
 """The share of the largest part from which another is not rounded to zero."""
 UNADJUSTED = Note("These are plain counts, without the noise reduction of the usual total.", Rank.DEFINITION)
 STATES = Note("Differences between states are assumed, and states are not asked equally often.", Rank.BASIS)
@@ -99,12 +99,14 @@ class BreakdownExhibit:
 
     @cached_property
     def _peak(self) -> int | None:
-        """The highest period, if its interval lies above the values of both ends."""
+        """The highest period, if its interval lies above the values of both ends, or it has none and is twice as high."""
         effect = self._effect
         if not (effect and self._by.axis):
             return None
         highest = max(effect.means, key=lambda period: effect.means[period])
-        return highest if self._factorial.estimates[*self._main, highest].low > max(effect.levels) else None
+        peak = self._factorial.estimates[*self._main, highest]
+        lower_bound = peak.value - abs(peak.value) / 2 if math.isnan(peak.low) else peak.low
+        return highest if lower_bound > max(effect.levels) else None
 
     @cached_property
     def _gap(self) -> tuple[Place, Place, Difference] | None:

@@ -309,7 +309,8 @@ class Comparison:
             return []
         text = f"The cases do not have the same {quantity.counted_as}s, so this mean can move although none changes."
         changes = [f"{capital(movement.words(share.measure.label))}." for movement in movements]
-        return [Note(" ".join([text, *changes]), Rank.WARNING)]
+        on_terms = self._shared.sentence if self._shared else ""
+        return [Note(" ".join([text, *changes]), Rank.WARNING), on_terms]
 
     def _riskless_notes(self) -> list[str]:
         """Return a note on a framework whose risk of direct war is not estimated, because nobody is asked to fight."""

@@ -10,12 +10,10 @@ from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_table import OMISSIONS, Bracket
 from analysis.answers.without_effect import as_simulated, study_notes
 from analysis.estimation.arms import YEAR
-from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import describe_horizon
 from analysis.wording.labels import framework_subject
 from analysis.wording.limits import failure_notes
 from analysis.wording.notes import ADVICE, Note, Rank
-from analysis.wording.number_format import NumberFormat
 from analysis.wording.setting_words import setting_label, value_name, without_folder
 from environment.support.formatting import counted
 from experiments.designs.study import Study
@@ -73,12 +71,6 @@ def grid_values(study: Study, values: Mapping[str, Any]) -> dict[str, str]:
         else value_name(key, value)
         for key, value in values.items()
     }
-
-
-def bracketed(estimate: Estimate, numbers: NumberFormat) -> str:
-    """Return the cell of an estimate, with its interval of simulation noise if it has one."""
-    cell = numbers.level(estimate.value)
-    return f"{cell} ({numbers.span(estimate.low, estimate.high)})" if estimate.low < estimate.high else cell
 
 
 def chart_notes(exhibit: Exhibit) -> list[str]:

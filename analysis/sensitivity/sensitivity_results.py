@@ -26,7 +26,6 @@ from analysis.sensitivity.any_quantity import ParameterRanking, Status, stored_r
 from analysis.sensitivity.drivers import WIDEST_INTERVAL
 from analysis.sensitivity.sample_exhibit import (
     LARGER_SAMPLE,
-    bracketed,
     chart_notes,
     grid_values,
     sample_exhibit,
@@ -258,7 +257,9 @@ class SensitivityResults(Result):
         return NumberFormat("", self._measure.digits(row.estimate.value for row in self.estimate_rows()))
 
     def _index_cells(self, ranking: ParameterRanking, key: str) -> list[str]:
-        return [bracketed(self._shown(ranking.estimate(key, index)), self._format) for index in self._indices]
+        return [
+            self._format.with_interval(self._shown(ranking.estimate(key, index))) for index in self._indices
+        ]
 
     def _cells(self, keys: Sequence[str]) -> tuple[list[str], list[list[str]]]:
         """Return the headings and the rows of the exhibit. Any values of the grid share the first column."""

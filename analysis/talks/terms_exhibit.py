@@ -185,23 +185,10 @@ class TermsExhibit:
         rows = [[name, *row] for name, row in zip(names, table.rows, strict=True)]
         return ["terms", *table.heads], rows
 
-    def _shared_agreements_note(self) -> str:
-        """Return a sentence on how many of the same talks agree on other terms in the leading pair."""
-        if not (self._pair and self._named_changes):
-            return ""
-        shared = self._terms.shared(self._pair)
-        if not shared.count:
-            return "No talks agree in both cases."
-        if not shared.with_other_terms:
-            return f"The terms are the same in {shared.words}."
-        if shared.count == 1:
-            return f"The terms differ in {shared.words}."
-        return f"The terms differ in {shared.with_other_terms:,} of {shared.words}."
-
     def _notes(self) -> list[str]:
         """Return the notes on options that always or never occur, on further issues that move, and any advice."""
         terms = self._terms
-        notes = [self._shared_agreements_note()]
+        notes = [terms.shared(self._pair).sentence] if self._pair and self._named_changes else []
         constant = [options[0] for issue in terms.asked if len(options := terms.agreed_options(issue)) == 1]
         if constant:
             notes.append(f"Every deal has {listed([f'“{self._term(share)}”' for share in constant])}.")

@@ -6,6 +6,7 @@ import math
 from collections.abc import Iterable
 from typing import NamedTuple
 
+from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import MOST_DIGITS, POINTS
 from environment.support.formatting import MISSING, fixed, format_percent
 
@@ -77,6 +78,11 @@ class NumberFormat(NamedTuple):
     def with_unit(self, value: float) -> str:
         """Return a level with its unit."""
         return self.level(value) if self.unit == PERCENT else f"{self.level(value)}{self.unit}"
+
+    def with_interval(self, estimate: Estimate) -> str:
+        """Return a level for a table, followed by its interval of simulation noise if it has one."""
+        cell = self.level(estimate.value)
+        return f"{cell} ({self.span(estimate.low, estimate.high)})" if estimate.low < estimate.high else cell
 
     def difference_with_unit(self, value: float) -> str:
         """Return a difference with its unit."""

@@ -162,7 +162,7 @@ class TalksSweep:
 
         execution, negotiations = self._execution, self._design.size()
         for warning in framework_warnings(self._study):
-            announce(warning)
+            announce(f"Warning: {warning}")
         warm()
         if negotiations >= LONG_SWEEP and _has_needless_attempts(self._study, self._settings):
             announce(

@@ -163,7 +163,7 @@ def test_a_stored_sweep_answers_about_an_issue_alone_or_with_other_quantities(to
         assert shares[[*expected]].to_dict() == pytest.approx(expected)
         assert set(shares.index) - expected.keys() == set(asked) - {"agreed_line"}
     assert (
-        "the agreed terms on “Line and Donbas”" in stored.about(["agreed", "agreed_line"]).answer().question
+        "The agreed terms on “Line and Donbas”" in stored.about(["agreed", "agreed_line"]).answer().question
     )
 
 
@@ -289,13 +289,11 @@ def test_an_unused_setting_is_explained_instead_of_listed_as_an_assumption(tourn
     one = ceasefire.talks(settings=SETTINGS | unused, days=60, progress=False).answer()
     swept = ceasefire.TalksResults(tournament.folder)
     swept._stored.study = swept.study.model_copy(update={"settings": swept.study.settings | unused})
-    for answer in (one, swept.answer()):
+    exhibit = swept.answer()
+    for answer, given in ((one, one.settings), (exhibit, " ".join(exhibit.given))):
         notes = " ".join(answer.notes)
-        assert (
-            "pressure on Russia" not in answer.settings
-            and "no effect, because the pressure on Russia" in notes
-        )
-        assert "Warning: with only 16 runs" in notes
+        assert "pressure on Russia" not in given and "no effect, because the pressure on Russia" in notes
+        assert "ith only 16 runs" in notes
     assert "how often talks agree" in one.notes[-1]
     assert setting_warnings(resolve_talks().values) == []
 

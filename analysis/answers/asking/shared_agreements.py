@@ -96,6 +96,17 @@ class SharedAgreements:
             return "the one negotiation that agrees in both cases"
         return f"the {counted(self.count, 'talk')} that agree in both cases"
 
+    @property
+    def sentence(self) -> str:
+        """A sentence on how many of these talks agree on other terms."""
+        if not self.count:
+            return "No talks agree in both cases."
+        if not self.with_other_terms:
+            return f"The terms are the same in {self.words}."
+        if self.count == 1:
+            return f"The terms differ in {self.words}."
+        return f"The terms differ in {self.with_other_terms:,} of {self.words}."
+
     def restricted(self, factorial: Factorial) -> Factorial:
         """Return a quantity at the two design points, in these talks alone."""
         return Factorial(self._layout, factorial.measure)

@@ -2,15 +2,15 @@
 
 import pandas as pd
 import pytest
-from docx import Document
 
 import ceasefire
 from analysis.answers.range_results import ranges_table
 from analysis.estimation.estimate_table import UKRAINE_ALONE
-from analysis.wording.setting_words import setting_name
+from analysis.wording.setting_words import setting_label, setting_name
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.running import configured
 from ceasefire.api.sweeps import comparison
+from tests.shown_numbers.reading import memo_parts
 from tests.support.command_line import printed
 from tests.support.invented_results import RANGED_KEYS, planted
 from tests.support.stated_numbers import percentages
@@ -50,13 +50,14 @@ def test_a_range_leads_only_if_the_runs_show_it(small, own, shared, clear, leade
         ranking = small.what_matters()
         ranking.effects = planted(own, shared, seed)
         first = ranking.effects[0]
-        found.append((first.is_clear, None if ranking.cases.rivals else first.key))
+        found.append((first.is_clear, first.key if setting_name(first.key) in ranking.finding() else None))
     assert found.count((clear, leader)) >= 2
 
 
 def test_results_name_the_ranges_and_refuse_what_they_cannot_answer(small):
-    assert percentages(small.answer().settings) == [15, 60]
-    assert all(setting_name(key) in small.answer().settings for key in RANGED_KEYS)
+    given = " ".join(small.answer().given)
+    assert percentages(given) == [15, 60] and all(setting_label(key) in given for key in RANGED_KEYS)
+    assert "At least 400 runs" in small.what_matters().answer().warnings[-1]
     assert small.what_matters().summary().empty
     with pytest.raises(ceasefire.BadInput, match="did you mean 'war_risk'"):
         small.what_matters("war risk")
@@ -72,7 +73,7 @@ def test_a_folder_with_ranges_is_extended_replayed_and_reported(tmp_path, monkey
     words += [word for key, text in settings.items() for word in ("--set", f"{key}={text}")]
     text = " ".join(printed(*words, "--runs", "6").split())
     unranked = ceasefire.Results(folder).what_matters()
-    assert not unranked.effects and unranked.answer().sentences[0] in text
+    assert not unranked.effects and unranked.answer().warnings[-1] in text
     printed(*words, "--runs", "400", "--resume")
     said = ranges_table(ceasefire.Results(folder).wording).iloc[0]
     assert said["setting"] == "truce.unmeant" and said["clear"] and said["change"] < -0.3
@@ -84,7 +85,7 @@ def test_a_folder_with_ranges_is_extended_replayed_and_reported(tmp_path, monkey
     printed("report", str(folder))
     printed("verify", str(folder))
     finding = results.what_matters().finding()
-    assert results.what_matters().cases.best == 0 and setting_name("truce.unmeant") in finding
+    assert finding.endswith(f"depends most on {setting_name('truce.unmeant')}.")
     assert finding in (folder / "report/figures/ranges.svg").read_text("utf-8")
     monkeypatch.undo()  # a memo needs a real PNG
-    assert finding in Document(results.what_matters().memo(tmp_path / "memo.docx")).paragraphs[1].text
+    assert finding in memo_parts(results.what_matters().memo_content())[1]

@@ -15,9 +15,8 @@ import pytest
 
 import ceasefire
 from agents.russia import Russia
-from analysis.answers import breakdown
 from analysis.answers.asking import event_frame
-from analysis.answers.words.quantity_notes import QuantityNotes
+from analysis.answers.breakdown_exhibit import STATES
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.event_counts import COUNTED_COLUMNS
 from analysis.storage import replays
@@ -129,8 +128,9 @@ def test_a_peak_between_the_ends_is_stated_and_a_chosen_case_is_an_assumption(sm
     settings = {"state.FRA.withdrawal_day": 10}
     results = ceasefire.sweep({"war_denial": [0, 0.4]}, settings=settings, **small | {"days": 21, "runs": 24})
     answer = results.about("state_withdraws", by="week", where={"war_denial": 0})
-    assert "in week 2 (the highest)" in answer.finding() and "0 to 0" not in answer.answer().paragraph
-    assert "strength" not in answer.finding() and "strength" in answer.answer().settings
+    exhibit = answer.answer()
+    assert exhibit.results[1].startswith("It peaks at week 2")
+    assert "strength" not in answer.finding() and "strength" in " ".join(exhibit.given)
 
 
 def test_a_period_divides_its_events_by_its_time_in_force(swept):
@@ -141,15 +141,16 @@ def test_a_period_divides_its_events_by_its_time_in_force(swept):
     assert days.min() < 300
     answer = swept.about("violations", by="month", where=case)
     assert values(answer) == pytest.approx(np.histogram(events["day"], edges)[0] / years)
-    assert "20% reliability" in answer.finding()
+    assert answer.answer().given[-1].endswith("reliability: 20%")
+    assert "Fragile ones end first" in answer.answer().warnings[-1]
 
 
 def test_an_answer_by_state_lists_every_partner_with_the_caveat_and_has_all_exports(swept, tmp_path):
     answer = swept.about(FORCE, by="actor", runs=8)
     assert len(answer.answer().rows) == 36
     assert (values(answer) == 0).any()
-    assert breakdown.STATES in answer.answer().sentences
-    assert breakdown.STATES in answer.caption()
+    assert STATES in answer.answer().rests_on
+    assert STATES in answer.caption()
     assert "Poland" in answer.to_latex()
     assert len(answer.to_dict()["tidy"]) == len(answer.summary()) == 72
     assert answer.memo(tmp_path / "memo.docx").exists()
@@ -162,9 +163,8 @@ def test_a_breakdown_says_how_to_see_the_cases_that_it_leaves_out(small):
     results = ceasefire.sweep({"reliability": [0.2, 0.4, 0.8], "days": [30, 70]}, **small | {"days": None})
     answer = results.about("violations", by="month")
     where = {"reliability": 0.2, "days": 70}
-    assert (
-        "3 of 6 cases; choose others as in where={'reliability': 0.2, 'scenario.days': 70" in answer.caption()
-    )
+    assert "3 of 6 cases" in answer.caption() and "where=" not in answer.caption()
+    assert "where={'reliability': 0.2, 'scenario.days': 70" in answer.answer().advice[-1]
     assert len(answer.paper_table().body) == 18
     assert values(results.about("violations", by="month", where=where)) == pytest.approx(values(answer)[3:6])
 
@@ -339,7 +339,7 @@ def test_a_wrong_question_is_refused_before_any_replay(swept, replayed, asked, o
 
 
 def test_the_warning_about_rates_names_the_same_days_only_where_they_work(swept, monkeypatch):
-    monkeypatch.setattr(QuantityNotes, "_survival_differs", True)
+    monkeypatch.setattr("analysis.answers.exhibit_notes.is_change", lambda change: True)
     names = "major_attacks", "tier_2_called", "cost"
     texts = [swept.about(name).answer().text(everything=True) for name in names]
     assert ["same_days=True" in text for text in texts] == [True, True, False]

@@ -19,7 +19,8 @@ from experiments.designs.targets import values_to_try
 from experiments.settings.scenario import resolve
 from experiments.sweep import scenario_at
 from tests.support.command_line import printed
-from tests.support.invented_results import simulated, with_target
+from tests.support.exhibits import number_in
+from tests.support.invented_results import invented, simulated, with_target
 from tests.support.stated_numbers import percentages
 
 
@@ -138,7 +139,7 @@ def test_the_sentence_the_tables_and_the_chart_have_the_same_crossing(swept):
     row, levels = results.summary().iloc[0], swept.summary()["survival"]
     assert row["estimate"] == pytest.approx(0.5 * (levels[0] - 0.75) / (levels[0] - levels[0.5]))
     assert row["low"] < row["estimate"] < row["high"] and row["met"] == "below"
-    stated = percentages(results.answer().sentences[0])
+    stated = percentages(results.answer().results[0])
     assert all(round(100 * row[column]) in stated for column in ("estimate", "low", "high"))
     assert results.tidy("threshold")["high"].item() == pytest.approx(row["high"])
     [mark, bar], _ = results.plot(Figure().subplots()).get_legend_handles_labels()
@@ -158,7 +159,33 @@ def test_two_crossings_are_stated_with_the_values_that_meet_the_target(swept):
     relabelled = swept.study.model_copy(update={"parameters": {"bad_faith": (1, 0.5, 0)}})
     results = with_target(Results.from_runs(relabelled, swept.runs), survival=0.75)
     assert results.summary()["status"].item() == "crossed twice"
-    assert percentages(results.answer().sentences[-1]) == [50]
+    exhibit = results.answer()
+    assert (
+        exhibit.results[0].startswith("At 1 of the 3 tested values")
+        and "more than once" in exhibit.warnings[0]
+    )
+    assert next(row[0] for row in exhibit.rows if row[2].startswith("+")) == "50%"
+
+
+def test_the_row_of_a_threshold_has_the_risk_there_and_a_rise_in_risk_is_stated():
+    design = {"parameters": {"reliability": [0.2, 0.8]}, "target": {"survival": 0.65}}
+    exhibit = invented(design, (0, 0, 0.01), (1200, 0, 0.03)).answer()
+    low, between, high = (number_in(row[-1]) for row in exhibit.rows[:3])
+    assert exhibit.rows[1][0] == "50% (threshold)" and between == pytest.approx((low + high) / 2, abs=0.1)
+    assert exhibit.also[0].startswith("Worse: yearly risk of direct war")
+
+
+def test_a_rival_is_the_reference_and_is_named_with_its_level():
+    design = {
+        "framework": "snapback",
+        "parameters": {"reliability": [0.2, 0.8]},
+        "target": {"matches": "plan"},
+    }
+    results = invented(design, (0, 0, 0.01), (1200, 0, 0.01), (400, 0, 0.01))
+    exhibit = results.displayed()
+    assert exhibit.results[0].endswith("survival under snapback is at least that of the plan (60%).")
+    assert [row[0] for row in exhibit.rows if "reference" in row] == ["the plan, 41%"]
+    assert "40% or more" in exhibit.results[0] and exhibit.question.endswith("reliability")
 
 
 @pytest.mark.long

@@ -21,6 +21,7 @@ from experiments.uncertainty import priors
 from experiments.uncertainty.posterior import draws
 from experiments.versioning.identity import SEMANTICS
 from tests.support.command_line import printed
+from tests.support.exhibits import statements
 from tests.support.stated_numbers import counts
 
 SMALL = {"sample": {"method": "assumptions", "size": 20}, "runs": 4, "seed": 1}
@@ -87,16 +88,22 @@ def test_the_spread_the_harm_and_its_cause_are_recovered() -> None:
     renounced = found.endings.set_index("ending").loc["renounced_by_russia"]
     assert renounced["low"] < 0.3 < renounced["high"] and renounced["ukraine_alone"] == 0
     assert [*found.markers.query("clear")["parameter"]] == ["fear"]
-    cause = found.answer().sentences[2]
+    exhibit = found.answer()
+    *_, cause, markers = exhibit.caveats
     assert 30 in counts(cause)
-    assert "fear" in cause and len([*harm_tables(found)]) == 2
+    assert "fear" in markers and len([*harm_tables(found)]) == 2
+    change, spread, shares = (gaps for line in exhibit.results for _, gaps in statements(line))
+    plan, alone = exhibit.rows[:2]
+    assert (change["before"], change["after"]) == (alone[1], plan[1])
+    assert plan[2] == f"{spread['difference'].removesuffix(' points')} ({spread['span']})"
+    assert shares["harmed"] == "10%"
 
 
 @pytest.mark.slow
 def test_no_harm_is_reported_where_there_is_none() -> None:
     found, _ = synthetic(0.0)
     assert found.summary().loc["harm", "mean"] < 0.005 and found.endings.empty
-    assert len(found.answer().sentences) == 2
+    assert not any("marked" in note or "do harm" in note for note in found.answer().caveats)
 
 
 @pytest.mark.slow
@@ -110,7 +117,7 @@ def test_the_chart_counts_failed_runs(monkeypatch) -> None:
 @pytest.mark.parametrize(("sets", "each"), [(5, 4), (30, 1)])
 def test_too_few_runs_give_means_and_say_what_is_needed(sets: int, each: int) -> None:
     found, _ = synthetic(0.1, sets, each)
-    assert "too few for a spread" in repr(found) and found.summary()["median"].isna().all()
+    assert "too few for a spread" in found.answer().paragraph and found.summary()["median"].isna().all()
     assert len(found.tables()) == 3
 
 
@@ -126,7 +133,7 @@ def test_the_command_stores_what_it_prints_and_results_opens_the_folder(tmp_path
     stored = results.uncertainty.table
     assert not inspect_folder(folder).faults and (folder / "figures" / "estimates.png").is_file()
     assert said == SampledResults(folder).to_dict() | {"folder": str(folder)} and len(stored)
-    assert "20 parameter sets, 80 runs per arm" in repr(results)
+    assert "over 20 sets" in " ".join(results.answer().caveats) and "80 runs" in results.answer().source
     assert {*results.estimates["basis"]} == {"all assumptions"}
     assert results.estimate("strikes", baseline="Ukraine alone").runs == 80
     monkeypatch.setattr("experiments.versioning.identity.SEMANTICS", SEMANTICS + 1)

@@ -13,6 +13,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
+from analysis.answers.patterns import Pattern
 from analysis.conclusions.sample import Concluded, _regions
 from analysis.documents.stored_answer.answer_files import store_answer
 from analysis.estimation.paired_runs import relative_fall
@@ -22,7 +23,6 @@ from analysis.sensitivity.regions import chance_sentence, region, region_sentenc
 from analysis.sensitivity.reversals import Reversal, reversal_lines, reversals
 from analysis.sensitivity.sampled_results import SampledResults
 from analysis.storage.results_folder import open_unchecked
-from analysis.wording.phrases import CANNOT_TELL
 from analysis.wording.setting_words import setting_name
 from ceasefire.commands.sweep_sampled import band_line, print_sampled
 from environment.errors import BadInput
@@ -31,6 +31,7 @@ from experiments.storage.integrity import inspect_folder
 from experiments.storage.points import read_points
 from experiments.storage.store import load
 from experiments.sweep import locked_sweep
+from tests.support.exhibits import statements
 from tests.support.stored_sweeps import rendering_nothing
 from tests.support.toy_engines import interacting, resolve
 
@@ -120,15 +121,19 @@ def test_screening_distinguishes_influential_parameters_from_noise(tmp_path):
     with warnings.catch_warnings(action="error"):
         assert {*SampledResults(tmp_path / "m").sensitivity["at"]} == {""}
     for change, words in (
-        ({}, "depends most on partners' reliability"),
-        ({"rank_high": 2}, f"depends on partners' reliability, but {CANNOT_TELL}"),
-        ({"strength_low": 0}, "too few to show"),
-        ({"rows": 3}, "too few to show"),
+        ({}, "depends most on"),
+        ({"rank_high": 2}, "reliability is clear, but not clearly larger"),
+        ({"strength_low": 0}, "too few runs to rank"),
+        ({"rows": 3}, "too few runs to rank"),
         ({"rank": None}, "does not vary"),
     ):
         results = SampledResults(tmp_path / "m")
         results.sensitivity = results.sensitivity.assign(**change)
-        assert words in results.answer().paragraph
+        exhibit = results.answer()
+        [(pattern, gaps)] = statements(*exhibit.results)
+        assert words in " ".join(exhibit.text().split())
+        assert pattern is (Pattern.NO_LEADER if change else Pattern.LEADER)
+        assert change or gaps["setting"].endswith(exhibit.rows[0][0])
 
 
 @pytest.mark.usefixtures("unrendered")

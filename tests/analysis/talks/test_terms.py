@@ -10,18 +10,18 @@ from matplotlib.figure import Figure
 
 from agents.talks.preferences import Preferences
 from analysis.answers.several_quantities import answer_about
-from analysis.answers.words.level_words import TOO_FEW
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.talks_quantities import LISTED_QUANTITIES, talks_quantity
 from analysis.talks.agreement import talks_table
 from analysis.talks.answer import WAIVER, assumption_notes
 from analysis.talks.experiment import talks_experiment
 from analysis.talks.terms_results import TermsResults
-from analysis.wording.notes import in_brief
+from analysis.wording.setting_words import value_name
 from environment.talks.packages import issue_of, red_lines
 from experiments.designs.study import parse_study
 from experiments.talks.outcomes import OUTCOMES
 from experiments.talks.setting import resolve_talks
+from tests.support.exhibits import statements
 
 RUNS = 100
 CEDED = {"agreed_line": "withdrawal", "agreed_army": "800", "gain_russia": 0.6}
@@ -68,14 +68,15 @@ def test_each_option_is_a_share_of_all_talks_beside_no_deal():
     assert (tidy["low"] < tidy["high"]).all()
 
 
-def test_the_paragraph_names_the_options_and_agreement_and_a_note_the_issue_that_is_traded():
+def test_the_result_names_the_options_and_agreement_and_also_the_issue_that_is_traded():
     answer = about_line([CEDED] * 30 + [ZONE] * 10, [TRADED] * 30 + [ZONE] * 40).answer()
-    cession, zone, agreement = answer.sentences
-    assert cession.endswith("the cession of Donetsk oblast falls from 30% to 0%.")
-    assert zone.endswith("a demilitarised Donetsk zone rises from 10% to 70%.")
-    assert re.search("The chance of a deal .* rises .*from 40% to 70%", agreement), agreement
-    assert "Deals also move towards “Size of Ukraine's armed forces: 600,000”." in answer.footnotes()
-    assert "The terms differ in 30 of the 40 talks that agree in both cases." in answer.footnotes()
+    cession, zone, agreement = answer.results
+    assert cession.endswith("lowers the chance of the cession of Donetsk oblast from 30% to 0%.")
+    assert zone.endswith("a demilitarised Donetsk zone from 10% to 70%.")
+    assert agreement.endswith("raises the chance of an agreement from 40% to 70%.")
+    [trade] = answer.also
+    assert trade.startswith("“Size of Ukraine's armed forces: 600,000”, from 0% to 75% of the 40 talks")
+    assert "The terms differ in 30 of the 40 talks that agree in both cases." in answer.caveats
 
 
 @pytest.mark.parametrize(
@@ -89,7 +90,7 @@ def test_an_answer_says_what_nearly_all_deals_concede(ceding, deals):
     assert "red lines" in " ".join(answer_about(experiment_of(case, case), "agreed", "").answer().notes)
 
 
-def paragraph_with_baseline(unguaranteed):
+def exhibit_with_baseline(unguaranteed):
     study = parse_study({"parameters": {"talks.pressure": [0, 1]}, "runs": RUNS, "seed": 1}, "test")
     full, baselines = (
         runs_of(*([ZONE] * count for count in counts)).query("arm == 'full'")
@@ -97,21 +98,21 @@ def paragraph_with_baseline(unguaranteed):
     )
     runs = pd.concat([baselines.assign(arm="observe-only"), full], ignore_index=True)
     runs["baseline"] = runs["point"]
-    return answer_about(talks_experiment(study, runs), "agreed", "").answer().paragraph
+    return answer_about(talks_experiment(study, runs), "agreed", "").answer()
 
 
-@pytest.mark.parametrize(
-    ("unguaranteed", "is_reversed"), [((40, 5), True), ((5, 40), False), ((5, 5), False)]
-)
-def test_an_answer_says_if_its_order_is_reversed_without_a_guarantee(unguaranteed, is_reversed):
-    assert ("only monitoring, the order is reversed" in paragraph_with_baseline(unguaranteed)) == is_reversed
+@pytest.mark.parametrize(("unguaranteed", "moves"), [((40, 5), True), ((5, 40), True), ((5, 5), False)])
+def test_an_answer_says_if_agreement_also_moves_without_a_guarantee(unguaranteed, moves):
+    notes = " ".join(exhibit_with_baseline(unguaranteed).caveats)
+    levels = re.findall(r"With monitoring only\b.* from (\d+)\S* to (\d+)", notes)
+    assert levels == [tuple(map(str, unguaranteed))] * moves
 
 
 @pytest.mark.parametrize("unguaranteed", [(5, 5), (30, 30), (5, 30)])
 def test_talks_are_set_against_monitoring_only_exactly_if_that_is_the_same_in_every_case(unguaranteed):
-    paragraph = paragraph_with_baseline(unguaranteed)
+    paragraph = exhibit_with_baseline(unguaranteed).paragraph
     is_steady = len({*unguaranteed}) == 1
-    assert re.findall(r"Without a guarantee, .* (\d+)%", paragraph) == [str(unguaranteed[0])] * is_steady
+    assert re.findall(r"With monitoring only, it is (\d+)%", paragraph) == [str(unguaranteed[0])] * is_steady
 
 
 def test_a_term_on_troops_counts_by_itself_and_red_lines_are_named_only_if_they_are_firm():
@@ -137,14 +138,14 @@ def test_the_intervals_of_terms_allow_for_every_pair_of_cases():
 
 def test_an_issue_does_not_count_as_moved_merely_because_more_talks_agree():
     answer = about_line([CEDED] * 20 + [TRADED] * 20, [CEDED] * 20 + [TRADED] * 60).answer()
-    assert "The terms are the same in the 40 talks that agree in both cases." in answer.footnotes()
+    assert "The terms are the same in the 40 talks that agree in both cases." in answer.caveats
     assert "armed forces" not in answer.text()
 
 
-def test_an_issue_that_moves_only_in_another_comparison_is_named_in_a_note():
+def test_an_issue_that_moves_only_in_another_comparison_is_named_with_that_comparison():
     answer = about_line([CEDED] * 60, [ZONE] * 60, [TRADED] * 30 + [CEDED] * 30).answer()
-    assert "armed forces" not in answer.paragraph
-    assert any("also move clearly on “Size of Ukraine's armed forces”" in note for note in answer.notes)
+    [trade] = answer.also
+    assert "armed forces" in trade and answer.rows[2][1] in trade and answer.rows[1][1] in answer.results[0]
 
 
 def test_talks_always_end_in_an_option_exactly_if_no_deal_has_another():
@@ -152,7 +153,7 @@ def test_talks_always_end_in_an_option_exactly_if_no_deal_has_another():
     for _ in range(8):
         counts = [draw.choice([0, 0, 1, 20]) for _ in range(2)]
         cases = ([ZONE] * draw.randint(10, 60) + [CEDED] * count for count in counts)
-        is_constant = "always end in a demilitarised Donetsk zone" in about_line(*cases).answer().paragraph
+        is_constant = any(note.startswith("Every deal has") for note in about_line(*cases).answer().caveats)
         assert is_constant == (not any(counts)), counts
         verdicts.add(is_constant)
     assert len(verdicts) == 2
@@ -160,8 +161,7 @@ def test_talks_always_end_in_an_option_exactly_if_no_deal_has_another():
 
 def test_few_talks_decide_nothing_and_have_no_interval_of_zero_width():
     answer = about_line([CEDED] * 2, [CEDED] * 2, size=4).answer()
-    _, agreement, doubt = answer.sentences
-    assert "no clear" in agreement and doubt == TOO_FEW
+    assert all("no clear difference" in line for line in answer.results)
     numbers = answer_table(answer)
     assert not (numbers["monte_carlo_low_95"] == numbers["monte_carlo_high_95"]).any()
 
@@ -178,14 +178,16 @@ def test_no_agreements_one_case_and_many_cases_have_an_answer_and_a_chart(cases)
     assert widths.groupby([bar.get_y() for bar in axes.patches]).sum().to_numpy() == pytest.approx(1)
 
 
-def test_a_setting_with_named_values_is_compared_in_whole_clauses():
+def test_a_setting_with_named_values_has_these_names_in_the_result():
     study = parse_study(
         {"parameters": {"talks.red_lines": ["cost", "russia"]}, "runs": RUNS, "seed": 1}, "test"
     )
     runs = runs_of([ZONE] * 60, [CEDED] * 20, key="talks.red_lines")
     runs["talks.red_lines"] = runs["talks.red_lines"].map({0: "cost", 1: "russia"})
     finding = TermsResults(talks_experiment(study, runs), ["agreed_line"]).finding()
-    assert finding.startswith("if only Russia treats its red lines as firm rather than if all are negotiable")
+    [(_, gaps)] = statements(finding)
+    names = [value_name("talks.red_lines", value) for value in ("cost", "russia")]
+    assert [gaps["start"].strip("“”"), gaps["end"].strip("“”")] == names
 
 
 def test_lists_show_the_issues_and_an_option_can_still_be_named():
@@ -201,9 +203,11 @@ def test_the_expected_gain_counts_failed_talks_as_zero():
 @pytest.mark.parametrize("quantities", [["gain_russia"], ["agreed", "gain_russia"]])
 def test_a_mean_gain_that_falls_only_through_further_agreements_is_said_to_be_unchanged(quantities):
     result = answer_about(experiment_of([CEDED] * 30, [CEDED] * 30 + [ZONE] * 30), quantities, "")
-    [sentence] = [text for text in result.sentences() if "gain" in text]
-    assert "the 30 talks that agree in both cases" in sentence and "with the same terms" in sentence
-    assert "falls" not in result.finding()
+    exhibit = result.answer()
+    first = next(line for line in exhibit.results if "gain" in line)
+    assert "the 30 that agree in both cases" in first and " lowers " not in first
+    assert "The terms are the same in the 30 talks that agree in both cases." in exhibit.caveats
+    assert any("not have the same agreements" in warning for warning in exhibit.warnings)
 
 
 def test_an_answer_about_gains_leads_with_the_change_in_the_same_talks():
@@ -211,12 +215,12 @@ def test_an_answer_about_gains_leads_with_the_change_in_the_same_talks():
     before = [CEDED] * 40
     after = [TRADED] * 20 + [CEDED] * 60
     answer = answer_about(experiment_of(before, after), "gain_russia", "").answer()
-    assert "among talks that succeed in both cases" in answer.sentences[0]
-    assert (
-        "falls from 0.600 to 0.500" in answer.sentences[0] or "falls from 0.60 to 0.50" in answer.sentences[0]
-    )
+    assert "the 40 that agree in both cases" in answer.results[0]
+    assert re.search("lowers .* from 0.60* to 0.50*", answer.results[0])
     changes = (
-        answer_table(answer).query("quantity.str.startswith('change in')").set_index("quantity")["estimate"]
+        answer_table(answer)
+        .query("quantity.str.startswith('change in') and framework != 'monitoring only'")
+        .set_index("quantity")["estimate"]
     )
     name = "change in Russia's gain from an agreement"
     assert changes[name] == pytest.approx(-0.05)
@@ -233,22 +237,17 @@ def test_cases_with_the_same_agreements_get_the_usual_answer_about_gains():
 @pytest.mark.parametrize(
     ("settings", "used", "other"),
     [
-        ({}, "assumed not to change the terms", "start"),
+        ({}, "does not change the terms", "start"),
         ({"talks.pressure_from": "start"}, "from the first round", "final"),
     ],
 )
 def test_an_answer_about_pressure_names_both_rules_and_the_assumption_once(settings, used, other):
     answer = answer_about(experiment_of([ZONE] * 20, [ZONE] * 50, **settings), "agreed", "").answer()
     assert used in answer.paragraph
-    assert f"talks.pressure_from={other}" in " ".join(answer.footnotes(everything=True))
-    assert not re.search(r"[a-z]\.[a-z]", " ".join(in_brief(answer.notes)))  # a chart names no keys
+    assert f"talks.pressure_from={other}" in " ".join(answer.method)
+    assert not re.search(r"[a-z]\.[a-z]", answer.paragraph)  # a reader is told no keys
     text = " ".join(answer.text(everything=True).split())
     assert text.count("always believed") == text.count(used) == 1
-
-
-def test_a_paragraph_names_the_case_to_which_the_question_is_restricted():
-    experiment = experiment_of([ZONE] * 20, [ZONE] * 50)._replace(scope="for “a firm Russia”")
-    assert "for “a firm Russia”" in answer_about(experiment, "agreed", "").answer().sentences[0]
 
 
 def test_an_answer_about_something_else_says_nothing_of_pressure():
@@ -284,11 +283,6 @@ def test_an_answer_says_that_russia_bargains_exactly_if_the_model_waives_a_red_l
 
 
 @pytest.mark.slow
-def test_the_levels_of_an_option_on_a_scale_include_its_peak():
-    for seed in range(5):
-        draw = random.Random(seed)
-        ceded = [draw.randint(0, 5), draw.randint(50, 60), draw.randint(20, 25)]
-        zones = [draw.randint(70, 80), draw.randint(25, 35), 0]
-        cases = [[CEDED] * x + [ZONE] * y for x, y in zip(ceded, zones, strict=True)]
-        [cession] = [text for text in about_line(*cases).form().sentences if "cession" in text]
-        assert f" {max(ceded)}%" in cession, cession
+def test_the_table_of_an_option_on_a_scale_has_its_peak():
+    exhibit = about_line([CEDED] * 2 + [ZONE] * 75, [CEDED] * 55 + [ZONE] * 30, [CEDED] * 22).answer()
+    assert [row[2] for row in exhibit.rows[:3]] == ["2%", "55%", "22%"]
