@@ -99,7 +99,7 @@ class BreakdownExhibit:
 
     @cached_property
     def _peak(self) -> int | None:
-        """The highest period, if its interval lies above the values of both ends, or it has none and is twice as high."""
+        """The highest period, if its interval lies above both ends, or it has none and is twice as high."""
         effect = self._effect
         if not (effect and self._by.axis):
             return None

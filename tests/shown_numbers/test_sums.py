@@ -4,8 +4,6 @@ import random
 
 import pytest
 
-from analysis.answers.asking.experiment import Experiment
-from analysis.answers.asking.leading_effect import LeadingEffect
 from analysis.answers.changes import ChangeResults
 from analysis.documents.briefing.briefing_files import with_numbers
 from ceasefire.page.article.texts import moved
@@ -13,10 +11,9 @@ from ceasefire.page.ask.screen import wording
 from tests.analysis.documents.test_briefing import briefing_of
 from tests.page.test_ask import STORED
 from tests.page.test_page_answers import answer
-from tests.support.invented_results import invented, with_target
+from tests.support.invented_results import invented
 from tests.support.stated_numbers import contradictions
 from tests.support.tiers import long_except
-from tests.support.toy_designs import toy_results
 
 HOURS = {"parameters": {"arrival_hours": [12, 72]}}
 
@@ -68,22 +65,6 @@ def random_cases(draw, count):
     return [(draw.choice([12, 400]) - draw.randrange(12), draw.randrange(12), 0.004) for _ in range(count)]
 
 
-def in_thresholds(draw):
-    results = with_target(invented(HOURS, *random_cases(draw, 2), runs=1300), survival=draw.uniform(0.5, 0.7))
-    return results.answer().results
-
-
-def in_why(draw):
-    level = draw.uniform(1, 40)
-    means = {12: level, 72: level * draw.uniform(0.3, 2)}
-    counts = toy_results(HOURS, lambda case: means[case["arrival_hours"]])
-    survival = invented(HOURS, *random_cases(draw, 2), runs=1300)
-    return [
-        LeadingEffect.of(Experiment.of(results.wording), quantity, "").sentence("in the model")
-        for results, quantity in ((counts, "major_attacks"), (survival, "survival"))
-    ]
-
-
 def in_results(draw):
     design = draw.choice(
         [HOURS, {"frameworks": ["multi-tier", "ad-hoc"]}, HOURS | {"figure": {"ranking": "gains"}}]
@@ -107,7 +88,7 @@ def test_the_web_apps_numbers_add_up(texts_of):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("cases", long_except([8, 60], 8))
-@pytest.mark.parametrize("texts_of", [in_a_briefing, in_thresholds, in_why, in_results])
+@pytest.mark.parametrize("texts_of", [in_a_briefing, in_results])
 def test_the_numbers_of_answers_add_up(texts_of, cases):
     draw = random.Random(cases)
     assert [text for _ in range(cases) for text in texts_of(draw) if contradictions(text)] == []

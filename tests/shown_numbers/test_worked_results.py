@@ -8,8 +8,10 @@ import pytest
 from matplotlib.figure import Figure
 
 from analysis.answers.assumption_ranking import AssumptionRanking
+from analysis.answers.exhibit import Exhibit
 from analysis.answers.exports.number_rows import effect_rows, level_rows
 from analysis.answers.outlook_results import News, OutlookResults
+from analysis.answers.why_exhibit import SwitchedEffects
 from analysis.answers.why_results import WhyResults
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.effects.mechanisms import MeasuredEffect
@@ -52,17 +54,14 @@ def test_the_band_of_a_threshold_is_the_95_per_cent_interval():
     assert np.unique(band.vertices[:, 1]) == pytest.approx([0.4845, 0.5155, 0.7876, 0.8124], abs=0.001)
 
 
+def explanation_of(effect, is_relative):
+    effects = SwitchedEffects(Measure.named("attacks"), is_relative, effect)
+    return WhyResults(effects, Exhibit(question="", results=[]), reproduction=None)
+
+
 def test_an_explanation_exports_a_relative_effect_in_per_cent():
-    explanation = WhyResults(
-        measure=Measure.named("attacks"),
-        is_relative=True,
-        original=MeasuredEffect(Estimate(5.0), Estimate(4.0), Estimate(-0.2, -0.3, -0.1)),
-        question="",
-        effect_sentence="",
-        other_changes="",
-        notes=[],
-        settings="",
-        reproduction=None,
+    explanation = explanation_of(
+        MeasuredEffect(Estimate(5.0), Estimate(4.0), Estimate(-0.2, -0.3, -0.1)), True
     )
     table = answer_table(explanation.answer())
     assert table["estimate"].tolist() == pytest.approx([5, 4, -20])
@@ -71,8 +70,7 @@ def test_an_explanation_exports_a_relative_effect_in_per_cent():
 
 def test_an_explanation_from_a_rare_level_keeps_its_relative_change_without_an_interval():
     effect = MeasuredEffect(Estimate(5.0, 1.0, 9.0), Estimate(4.0), Estimate(-1.0, -1.5, -0.5))
-    texts = dict.fromkeys(["question", "effect_sentence", "other_changes", "settings"], "")
-    explanation = WhyResults(Measure.named("attacks"), False, effect, notes=[], reproduction=None, **texts)
+    explanation = explanation_of(effect, is_relative=False)
     rows = {row.quantity: row.estimate for row in explanation.estimate_rows()}
     assert (rows["change"], rows["relative_change"]) == (effect.effect, Estimate(-0.2))
     assert answer_table(explanation.answer())["estimate"].tolist() == pytest.approx([5, 4, -1, -20])
