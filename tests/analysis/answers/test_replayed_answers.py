@@ -20,6 +20,7 @@ from analysis.answers.breakdown_exhibit import STATES
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.event_counts import COUNTED_COLUMNS
 from analysis.storage import replays
+from analysis.wording.setting_words import setting_label
 from ceasefire import BadInput, CeasefireError, Results, count, quantity
 from environment.log import HOUR_MS, Event
 from experiments.compiled import run_to_array
@@ -130,7 +131,7 @@ def test_a_peak_between_the_ends_is_stated_and_a_chosen_case_is_an_assumption(sm
     answer = results.about("state_withdraws", by="week", where={"war_denial": 0})
     exhibit = answer.answer()
     assert exhibit.results[1].startswith("It peaks at week 2")
-    assert "strength" not in answer.finding() and "strength" in " ".join(exhibit.given)
+    assert exhibit.given[-1] == f"{setting_label('war_denial')}: 0%"
 
 
 def test_a_period_divides_its_events_by_its_time_in_force(swept):
