@@ -326,6 +326,6 @@ class Uncertainty(Result):
             label = format_points(value, signed=True)
             offset = (12, -12) if percentile == 5 else (-12, 6)
             axes.annotate(label, (percentile, 100 * value), offset, textcoords="offset points", ha="center")
-        title = textwrap.fill(plain(f"{self._comparison.finding} {self._spread_line()}".strip()), 72)
+        title = textwrap.fill(plain(self._comparison.finding), 72)
         axes.set_title(title, loc="left", fontweight="bold", fontsize=11)
         return axes
