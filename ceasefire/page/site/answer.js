@@ -30,6 +30,11 @@ function partView({ label, lines, items }) {
       items.length ? make("ul", {}, ...items.map((item) => make("li", {}, item))) : ""));
 }
 
+function adviceView({ words, command }) {
+  const pieces = command.split(/( )/).map((piece) => (piece === " " ? piece : make("span", {}, piece)));
+  return make("div", { className: "advice" }, make("p", {}, words), make("pre", {}, make("code", {}, ...pieces)));
+}
+
 /** Return an answer in its box. */
 export function exhibitView({ question, above, tables, below }) {
   return make("div", { className: "exhibit" },
@@ -44,7 +49,7 @@ export function answerView(answer, actions) {
   const { advice, untitled, title, csv } = answer;
   return [
     exhibitView(answer),
-    ...advice.map(({ words, command }) => make("div", { className: "advice" }, make("p", {}, words), make("pre", {}, make("code", {}, command)))),
+    ...advice.map(adviceView),
     csv ? downloads(answer, actions) : "",
     untitled ? make("div", { className: "chart", tabIndex: 0 }, make("img", { src: `data:image/svg+xml,${encodeURIComponent(untitled)}`, alt: title })) : "",
   ];
