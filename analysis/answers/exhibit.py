@@ -116,7 +116,7 @@ class Exhibit(BaseAnswer):
     def with_notes(self, notes: Iterable[str]) -> Self:
         """Return the exhibit with further notes, each in the part for its rank. Plain text is a caveat.
 
-        The box gets the brief form. The rest of a note is advice if it ends with a command, and otherwise method.
+        The box gets the brief form. A command goes to the advice, and any other full form to the method.
         """
         lines = {name: list(getattr(self, name)) for name in LISTS}
         for note in map(Note.of, filter(None, notes)):
@@ -125,7 +125,10 @@ class Exhibit(BaseAnswer):
                 lines[part].append(note)
             else:
                 lines[part].append(note.brief)
-                lines["advice" if note.command else "method"].append(note.beyond_brief)
+                if note.command:
+                    lines["advice"].append(note.beyond_brief)
+                elif note != note.brief:
+                    lines["method"].append(note)
         return replace(self, **lines)  # type: ignore[arg-type]
 
 

@@ -285,12 +285,15 @@ def _fitted(table: list[list[str]]) -> list[list[str]]:
         widths[max(range(len(widths)), key=lambda k: widths[k] - least[k])] -= 1
 
     def wrapped(row: Sequence[str], padding: int = 0) -> list[str]:
-        return [
-            "\n".join(filled(line, width - padding) for line in cell.splitlines())
-            for cell, width in zip(row, widths, strict=False)
-        ]
+        return [_narrowed(cell, width - padding) for cell, width in zip(row, widths, strict=False)]
 
     return [wrapped(table[0], heading_padding), *map(wrapped, table[1:])]
+
+
+def _narrowed(cell: str, width: int) -> str:
+    """Return a cell with its own line breaks if its lines fit a width, and otherwise wrapped afresh."""
+    fits = all(len(line) <= width for line in cell.splitlines())
+    return cell if fits else filled(cell, width)
 
 
 def filled(text: str, width: int | None = None, first: str = "", rest: str = "") -> str:

@@ -8,8 +8,9 @@ import pytest
 
 import ceasefire as library
 from analysis.answers.reproduction import Reproduction
+from ceasefire.api.running import configured
 from experiments.designs.asked_question import quantity_question, with_question
-from experiments.designs.study import answer_title, load_study, override, parse_study
+from experiments.designs.study import answer_title, load_study, override, parse_study, shipped_studies
 from experiments.designs.toml_text import study_toml
 from experiments.sweep import compare_study
 from tests.support.command_line import ceasefire, printed
@@ -39,6 +40,8 @@ def test_any_question_is_read_back_from_the_study_file_and_leaves_the_command_un
 
 
 def test_only_a_question_that_was_written_for_the_quantity_is_a_title():
+    for name in shipped_studies():
+        assert answer_title(configured(load_study(name), runs=8)) == load_study(name).question
     titles = [answer_title(make()) for make in STUDIES.values()]
     assert titles == [load_study("reliability").question, "", "", ""]
     assert answer_title(override(STUDIES["grid"](), "test", question=TITLE)) == TITLE

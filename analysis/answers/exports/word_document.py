@@ -48,8 +48,11 @@ GAP = 4  # between paragraphs
 CELL_MARGINS = 11  # left and right together
 CELL_PADDING = 1.5  # above and below a line in a cell
 LABEL_WIDTH = 56
-LETTER = 0.5
-"""The mean width of a letter of Arial as a share of the font size, rounded up."""
+LETTER = 0.47
+"""The mean width of a letter of Arial as a share of the font size, in English text."""
+WIDE_LETTER = 0.55
+"""The same for digits and bold letters."""
+HEAD_LINES = 3
 MINUS = re.compile(r"(?<![^\s(\[])-(?=\d)")
 """Matches a hyphen that stands for a minus sign. Word would break a line between it and its number."""
 GOOD_SCALE = 0.85
@@ -255,12 +258,11 @@ def _borders(tag: str, sides: Sequence[str]) -> Any:
 
 
 def _column_widths(rows: Sequence[Sequence[str]]) -> list[float]:
-    """Return widths in proportion to the longest line of each column. Long names of cases wrap before numbers do."""
-    bold_letter = 1.1 * LETTER * SIZES[SMALL]
+    """Return the widths of the columns. Headings wrap first, then the names of cases, and last numbers."""
     needed = []
-    for column in zip(*rows, strict=True):
-        letters = max(len(line) for text in column for line in text.split("\n"))
-        needed.append(letters * bold_letter + CELL_MARGINS)
+    for head, *cells in zip(*rows, strict=True):
+        letters = max(len(head) / HEAD_LINES, *map(len, [*head.split(), *cells]))
+        needed.append(letters * WIDE_LETTER * SIZES[SMALL] + CELL_MARGINS)
     names, *numbers = needed
     least_names = 2 * LABEL_WIDTH
     names = max(least_names, min(names, TEXT_WIDTH - sum(numbers)))

@@ -11,7 +11,7 @@ from analysis.answers.answer import METHOD
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.result import Result
 from analysis.documents.stored_answer.answer_files import answer_files
-from analysis.wording.notes import ADVICE, Note
+from analysis.wording.notes import ADVICE, Note, basis
 from ceasefire.page.answer import answer_words
 from tests.support.command_line import ROOT
 from tests.support.outputs import (
@@ -146,6 +146,20 @@ def test_only_all_and_the_end_of_answer_md_have_the_method():
         memo_text(read_memo(result.memo_content())),
     ]
     assert not any(DEFINITION in str(output) for output in others)
+
+
+def test_the_method_repeats_the_assumption_that_it_says_how_to_test():
+    note = basis("Russia knows the odds.", "To test this assumption, set belief.")
+    exhibit = Exhibit(question="Why?", results=[]).with_notes([note, basis("It is calm.")])
+    assert exhibit.rests_on == [note.brief, "It is calm."] and exhibit.method == [note]
+
+
+def test_a_narrow_terminal_wraps_a_cell_afresh_instead_of_line_by_line(monkeypatch):
+    monkeypatch.setenv("COLUMNS", "40")
+    monkeypatch.setattr("sys.stdout.isatty", lambda: True)
+    row = ["the cession of the\nrest of the oblast", "+33 (-5 to +78)", "25%", "12%"]
+    lines = Exhibit(question="Why?", results=[], heads=[*"abcd"], rows=[row]).text().splitlines()
+    assert [line.split("  ")[0] for line in lines[3:]] == ["the cession of", "the rest of the", "oblast"]
 
 
 def test_a_notebook_reads_no_formula_between_dollar_signs():
