@@ -59,7 +59,7 @@ def test_the_parts_are_printed_in_a_fixed_order_and_empty_ones_are_omitted():
         "Rests on Faith.",
     ]
     assert exhibit.text().endswith("before rounding.\n\nRun more.")
-    assert exhibit.text(everything=True).endswith("Run more.\n\nA definition.")
+    assert exhibit.text(everything=True).endswith("Run more.\n\nDefinitions and method:\n- A definition.")
 
 
 def test_a_table_has_one_kind_of_bracket():
@@ -89,7 +89,7 @@ def test_notes_go_to_the_part_for_their_rank_and_commands_stay_outside():
     assert (exhibit.warnings, exhibit.rests_on) == (["Too short."], ["Assumed."])
     assert exhibit.caveats == ["Two runs failed."]
     assert exhibit.advice == ["Run: sweep", "Run more."]
-    assert exhibit.method == ["Vary x.", "A definition."]
+    assert exhibit.method == ["Assumed. Vary x.", "A definition."]
 
 
 def test_levels_differ_in_the_direction_of_the_verb():
