@@ -1,7 +1,7 @@
 """Turn stored runs into estimates, tables, figures and documents.
 
 Jupyter sets MPLBACKEND for every command in a cell, and Matplotlib refuses to load if that backend is not installed.
-Saved figures need no backend (`analysis.figures.frame`), so this module ignores an unknown one.
+Saved figures need no backend (`analysis.charts.frame`), so this module ignores an unknown one.
 """
 
 import os

@@ -17,7 +17,7 @@ from functools import partial
 import numpy as np
 import pandas as pd
 
-from analysis.effects.precision import runs_needed
+from analysis.estimation.effects.precision import runs_needed
 from analysis.estimation.estimates import effective_units as deciding_pairs
 from analysis.estimation.residuals import adjusted_outcome as compensated
 from analysis.estimation.residuals import war_risk

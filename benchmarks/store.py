@@ -20,7 +20,7 @@ from functools import partial
 from pathlib import Path
 
 from analysis.documents.stored_answer.answer_files import store_answer
-from analysis.results import Results
+from analysis.results.study_results import Results
 from analysis.storage.results_folder import open_unchecked
 from benchmarks.common import Figures, Took, finish, say_machine
 from benchmarks.workers import Piece, WarmPool, halves, warm_pool

@@ -14,7 +14,7 @@ from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_notes import exhibit_of
 from analysis.answers.exhibit_table import Column, ExhibitTable, Row
 from analysis.answers.patterns import Pattern, change_line, in_brackets, parts_line
-from analysis.effects.factorial import Effect, Factorial, Place, evenly_chosen
+from analysis.estimation.effects.factorial import Effect, Factorial, Place, evenly_chosen
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.reported import NOTHING, Estimate
 from analysis.estimation.verdicts import Difference

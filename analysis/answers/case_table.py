@@ -7,8 +7,8 @@ from functools import cached_property
 from typing import Any, NamedTuple
 
 from analysis.answers.asking.experiment import Experiment
-from analysis.answers.exports.number_rows import NumberRow
-from analysis.effects.factorial import Effect, Factorial, Place
+from analysis.answers.number_rows import NumberRow
+from analysis.estimation.effects.factorial import Effect, Factorial, Place
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.reported import NOTHING, Estimate
 from analysis.estimation.verdicts import Difference

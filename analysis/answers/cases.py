@@ -10,9 +10,9 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Literal
 
+from analysis.charts.case_rows import Case
 from analysis.estimation.reported import NORMAL_95, Estimate
 from analysis.estimation.verdicts import SMALL_RATE, SMALL_RISK, SMALL_SHARE, SmallAmount, is_change
-from analysis.figures.case_rows import Case
 from analysis.wording import phrases
 from environment.support.formatting import told_apart
 

@@ -10,7 +10,7 @@ from analysis.answers.answer import BaseAnswer, Part
 from analysis.wording.notes import ADVICE, CONCESSIONS, Note, Rank
 
 if TYPE_CHECKING:
-    from analysis.answers.exports.number_rows import NumberRow
+    from analysis.answers.number_rows import NumberRow
 
 PARTS_OF_RANKS = {
     Rank.WARNING: "warnings",

@@ -10,8 +10,8 @@ from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_table import Bracket, ExhibitTable, StackedTable
 from analysis.answers.study_facts import ASSUMPTION_SETS
 from analysis.answers.without_effect import as_simulated
-from analysis.effects.factorial import Factorial
 from analysis.estimation.arms import YEAR
+from analysis.estimation.effects.factorial import Factorial
 from analysis.estimation.quantities import WAR
 from analysis.estimation.reported import FEWEST_RUNS_WITH_EVENTS, Estimate
 from analysis.estimation.verdicts import is_change

@@ -14,11 +14,11 @@ from analysis.answers.exhibit_notes import exhibit_of
 from analysis.answers.exhibit_table import ExhibitTable, Row
 from analysis.answers.patterns import change_line, ranking_line
 from analysis.answers.stated_effects import MOST_LINES
-from analysis.effects.factorial import Factorial
+from analysis.charts.case_rows import Case
+from analysis.estimation.effects.factorial import Factorial
 from analysis.estimation.estimate_table import OWN
 from analysis.estimation.range_effects import FEWEST_RUNS, MOST_RANGES, RangeEffect
 from analysis.estimation.verdicts import Difference
-from analysis.figures.case_rows import Case
 from analysis.wording.notes import Note, Rank
 from analysis.wording.number_format import NumberFormat
 from analysis.wording.phrases import capital

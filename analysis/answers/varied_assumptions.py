@@ -10,7 +10,7 @@ from typing import Any
 from analysis.answers.comparison import Comparison
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_table import Row
-from analysis.answers.exports.number_rows import PERCENT, POINTS, NumberRow
+from analysis.answers.number_rows import PERCENT, POINTS, NumberRow
 from analysis.answers.patterns import Pattern
 from analysis.estimation.over_assumptions import AtEnds, OverAssumptions
 from analysis.estimation.verdicts import Difference

@@ -16,7 +16,7 @@ from analysis.answers.exhibit_notes import exhibit_of
 from analysis.answers.exhibit_table import REFERENCE, UNCLEAR, Bracket, Column, ExhibitTable, Row
 from analysis.answers.other_outcomes import OtherOutcomes
 from analysis.answers.patterns import Pattern, change_line
-from analysis.effects.mechanisms import (
+from analysis.estimation.effects.mechanisms import (
     DETERRENCE,
     MORE_RUNS,
     NONE,

@@ -1,6 +1,6 @@
 """The sections that ``ceasefire effects`` and ``--all`` print on request, each a table for one question.
 
-Titles, notes and columns are in effect_sections.toml; `analysis.results.Results` has the numbers.
+Titles, notes and columns are in effect_sections.toml; `analysis.results.study_results.Results` has the numbers.
 """
 
 from __future__ import annotations
@@ -16,28 +16,28 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answers.words.totals import outcome_note
-from analysis.effects.contrasts import CONTROL, MOST_POINTS, PAIRS
-from analysis.effects.deterrence import PARTS, as_improvements, has_parts
-from analysis.effects.heterogeneity import MOST_PERMUTED
-from analysis.effects.reach_text import HALF, describe_target, reach_sentence
-from analysis.effects.study_tables import headline_view
+from analysis.answers.totals import outcome_note
+from analysis.documents.reach_text import HALF, describe_target, reach_sentence
+from analysis.estimation.effects.contrasts import CONTROL, MOST_POINTS, PAIRS
+from analysis.estimation.effects.deterrence import PARTS, as_improvements, has_parts
+from analysis.estimation.effects.heterogeneity import MOST_PERMUTED
+from analysis.estimation.effects.study_tables import headline_view
 from analysis.estimation.estimate_table import ATTACKS, CALIBRATED
 from analysis.estimation.estimates import CONFIDENCE, FEW
+from analysis.estimation.point_columns import Row, cell, joined, with_parameters
 from analysis.estimation.quantities import HEADLINE, HOLDS, QUANTITIES
 from analysis.estimation.quantity_text import describe_period, format_measure
 from analysis.estimation.reported import ENDS
-from analysis.formats.point_columns import Row, joined, with_parameters
-from analysis.formats.table_files import cell
-from analysis.formats.tables import Columns, Table, json_rows, narrow_head
-from analysis.survival.hazards import MOST_ROWS as MOST_FITTED
-from analysis.wording.labels import SHORT_NAMES, improvement_sign, incentive_level
+from analysis.estimation.survival.hazards import MOST_ROWS as MOST_FITTED
+from analysis.estimation.vocabulary import improvement_sign
+from analysis.wording.labels import SHORT_NAMES, incentive_level
+from analysis.wording.tables import Columns, Table, json_rows, narrow_head
 from environment.support.formatting import MISSING, filled, fixed, format_points, typeset
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.settings.plain_names import INCENTIVE, PLAIN_LEVELS, VIOLATOR
 
 if TYPE_CHECKING:
-    from analysis.results import Results
+    from analysis.results.study_results import Results
 
 
 WORDS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from analysis.answers.main_table import MainTable, QuantityColumn
 from analysis.answers.study_facts import TableLine
-from analysis.answers.words.main_table import MainTable, QuantityColumn
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.quantities import CHOICES, NO_ATTACK, OPTIONS, QUIET
 from analysis.estimation.run_amounts import QUIET_BELOW
-from analysis.formats.tables import text_table
+from analysis.results.uncertainty import Uncertainty
 from analysis.sensitivity.harm import ENDINGS
-from analysis.sensitivity.uncertainty import Uncertainty
+from analysis.wording.tables import text_table
 from environment.support.formatting import between, filled, fixed, format_percent, format_points
 
 MOST_MARKERS = 8

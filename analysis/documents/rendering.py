@@ -19,7 +19,7 @@ from typing import Any, Literal
 
 import jinja2
 
-from analysis.figures.frame import words_in
+from analysis.charts.frame import words_in
 from environment.errors import CeasefireError, RunFailed
 from environment.support.extras import how_to_install
 

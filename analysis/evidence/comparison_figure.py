@@ -9,8 +9,8 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.ticker import MaxNLocator
 
-from analysis.figures.colours import BLACK, GREY, Colour
-from analysis.figures.frame import caption_below, house_style, in_percent, plain, rendered
+from analysis.charts.colours import BLACK, GREY, Colour
+from analysis.charts.frame import caption_below, house_style, in_percent, plain, rendered
 
 CAPTION_WIDTH, TITLE_WIDTH = 118, 80
 TITLE = "Violence since the cease-fire began, observed and simulated"

@@ -7,9 +7,9 @@ from collections.abc import Callable, Mapping
 import numpy as np
 from scipy import stats
 
+from analysis.estimation.survival.weibull import fit_weibull
 from analysis.evidence.partner_record import force_share, lesser_fire_share, major_fire_share, prompt_share
 from analysis.evidence.pattern_runs import EARLY_DAYS, Results, Runs
-from analysis.survival.weibull import fit_weibull
 
 STRONG_DAYS = 60
 """Number of days over which the initial effect of a strict truce is measured."""

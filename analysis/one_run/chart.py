@@ -6,8 +6,8 @@ import math
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from analysis.figures.colours import GREY, Colour
-from analysis.figures.heading import add_heading
+from analysis.charts.colours import GREY, Colour
+from analysis.charts.heading import add_heading
 from analysis.one_run.history import CeasefireHistory
 from analysis.one_run.summary import describe_run
 from analysis.wording.labels import VIOLATION_NAMES

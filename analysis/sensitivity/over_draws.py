@@ -14,8 +14,8 @@ from typing import TYPE_CHECKING
 import numpy as np
 import pandas as pd
 
-from analysis.effects.deterrence import effect_rows
 from analysis.estimation.arms import BLOCK_COLUMN
+from analysis.estimation.effects.deterrence import effect_rows
 from analysis.estimation.estimates import (
     CONFIDENCE,
     NOTHING,
@@ -24,7 +24,7 @@ from analysis.estimation.estimates import (
     mean_estimate,
     shrunk_quantiles,
 )
-from analysis.formats.point_columns import place_columns
+from analysis.estimation.point_columns import place_columns
 from analysis.sensitivity.outputs import DRAWS, EFFECT, Outputs
 from experiments.designs.design import OBSERVE_ONLY
 

@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING, Any
 from matplotlib.figure import Figure
 from matplotlib.ticker import MaxNLocator
 
-from analysis.figures.colours import BLACK, GREY, Colour
-from analysis.figures.frame import house_style, plain, rendered
-from analysis.figures.heading import NOTE_SIZE, WIDTH, Heading
+from analysis.charts.colours import BLACK, GREY, Colour
+from analysis.charts.frame import house_style, plain, rendered
+from analysis.charts.heading import NOTE_SIZE, WIDTH, Heading
 from analysis.talks.demands import Demands, crosses_red_line, states_demand
 from environment.talks.packages import PARTIES, PRINCIPALS
 

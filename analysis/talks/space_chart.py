@@ -13,8 +13,8 @@ from matplotlib.transforms import ScaledTranslation
 
 from agents.talks.bargaining import Bools, Floats, Ints, pareto_front, zone
 from agents.talks.preferences import REFUSED
-from analysis.figures.colours import GREEN, GREY, Colour
-from analysis.figures.frame import captioned, house_style
+from analysis.charts.colours import GREEN, GREY, Colour
+from analysis.charts.frame import captioned, house_style
 from analysis.talks.negotiation import POINTS, solutions
 from environment.log import Event, Row, actor_name
 from environment.talks.model import AGREED

@@ -11,17 +11,17 @@ from typing import TYPE_CHECKING, NamedTuple
 from matplotlib.colors import LinearSegmentedColormap, to_hex
 from matplotlib.patches import Patch
 
-from analysis.figures.axes import axes_or_new
-from analysis.figures.colours import BLACK, COMPROMISE, Colour
-from analysis.figures.frame import in_percent, plain
-from analysis.figures.heading import COLUMN_WIDTH, NARROW, WIDTH, add_heading, heading_height
+from analysis.charts.axes import axes_or_new
+from analysis.charts.colours import BLACK, COMPROMISE, Colour
+from analysis.charts.frame import in_percent, plain
+from analysis.charts.heading import COLUMN_WIDTH, NARROW, WIDTH, add_heading, heading_height
 from analysis.talks.terms import OptionShare, Terms, advantage_to_russia
 from environment.support.formatting import format_points
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
-    from analysis.effects.factorial import Place
+    from analysis.estimation.effects.factorial import Place
     from environment.talks.packages import Issue
 
 FROM_UKRAINE_TO_RUSSIA = LinearSegmentedColormap.from_list(

@@ -1,1 +1,1 @@
-"""The words that answers, tables and charts share: labels, phrases for differences, settings and limits."""
+"""Name settings, cases and numbers, and write tables as text, LaTeX, JSON and spreadsheets."""

@@ -4,8 +4,11 @@ from __future__ import annotations
 
 import math
 import re
+from collections import Counter
 from typing import TYPE_CHECKING, NamedTuple
 
+from analysis.estimation.point_columns import own_name
+from analysis.estimation.vocabulary import MORE_IS_BETTER
 from analysis.wording.setting_words import setting_label, value_words
 from environment.frameworks.names import PLAN
 from environment.support.formatting import fixed
@@ -57,15 +60,6 @@ OUTCOME_LABELS = (
     OutcomeLabel("responder_cost", "cost to responders", "effort (1 = a delivery of military support)"),
 )
 """The outcomes that are printed for a single run, in order."""
-
-
-MORE_IS_BETTER = ("days_survived", "relapse_days", "deadlines_met", "response_strength")
-"""Outcomes for which an increase is an improvement. For all others, a decrease is."""
-
-
-def improvement_sign(outcome: str) -> int:
-    """Return the factor that turns a relative fall in an outcome into an improvement: -1 if more is better, else 1."""
-    return -1 if outcome in MORE_IS_BETTER else 1
 
 
 def effect_label(outcome: str) -> str:
@@ -253,3 +247,15 @@ def numbered_name(name: str, framework: str, study: Study) -> str:
         if file != study.scenario and content.get("name") == name
     ]
     return f"{name}, no. {files.index(framework) + 1}" if framework in files and len(files) > 1 else name
+
+
+def point_titles(study: Study) -> list[str]:
+    """Return each design point's framework title, adding the name where two frameworks share a title."""
+    points = [study.settings_at(row) for row in study.rows()]
+    names = [framework for framework, _ in points]
+    titles = {name: framework_title(name, study) for name in dict.fromkeys(names)}
+    counts = Counter(titles.values())
+    for name, title in titles.items():
+        if counts[title] > 1:
+            titles[name] = f"{title} ({own_name(name, study)})"
+    return [titles[name] for name in names]

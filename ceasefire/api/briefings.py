@@ -8,7 +8,6 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from analysis.answers.exports.call import records_call
 from analysis.answers.without_effect import announce_unused_settings
 from analysis.documents.briefing import shipped
 from analysis.documents.briefing.annexes import annex_studies
@@ -17,6 +16,7 @@ from analysis.documents.briefing.briefing_files import write_briefing
 from analysis.documents.briefing.cases import brief_study
 from analysis.documents.briefing.measurements import scenario_of
 from analysis.documents.briefing.result import BriefingResult
+from analysis.results.exports.call import records_call
 from analysis.storage.results_folder import open_unchecked
 from ceasefire.api.errors import names_arguments
 from ceasefire.api.inputs import merged_settings, name_or_path

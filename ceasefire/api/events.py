@@ -8,9 +8,9 @@ from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from analysis.answers.exports.call import records_call
 from analysis.evidence import comparison
 from analysis.evidence.comparison import DRAWS, FRAMEWORK, RUNS, Comparison
+from analysis.results.exports.call import records_call
 from ceasefire.api.errors import names_arguments
 from ceasefire.api.inputs import FrameworkLike, framework_source, merged_settings, name_or_path
 from environment.errors import BadInput

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import MutableMapping
 
-from analysis.results import Results
+from analysis.results.study_results import Results
 from analysis.storage.results_folder import ukraine_alone_frame
 from environment.frameworks.names import UKRAINE_ACTS
 from experiments.designs.study import DEFAULT_SEED, Study

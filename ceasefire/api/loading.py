@@ -5,8 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from analysis.opening import open_result
-from analysis.results import Results
+from analysis.results.opening import open_result
+from analysis.results.study_results import Results
 from ceasefire.api.errors import names_arguments
 
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from pathlib import Path
 
-from analysis.answers.exports.memo import memo_content, write_memo
-from analysis.answers.result import Result
-from analysis.opening import open_result
+from analysis.results.exports.memo import memo_content, write_memo
+from analysis.results.opening import open_result
+from analysis.results.result import Result
 from ceasefire.api.errors import names_arguments
 from environment.errors import BadInput
 from experiments.designs.asked_question import checked_question

@@ -19,7 +19,7 @@ from experiments.settings.keys import DAYS
 if TYPE_CHECKING:
     import pandas as pd
 
-    from analysis.answers.outlook_results import OutlookResults
+    from analysis.results.outlook_results import OutlookResults
     from experiments.direct_runs.histories import Batch
 
 ROUND = 2000
@@ -86,7 +86,8 @@ def outlook(
     """
     import pandas as pd
 
-    from analysis.answers.outlook_results import (
+    from analysis.answers.reproduction import Reproduction
+    from analysis.results.outlook_results import (
         FEWEST_MATCHES,
         IN_FORCE,
         MATCHING,
@@ -95,7 +96,6 @@ def outlook(
         OutlookResults,
         check_matches,
     )
-    from analysis.answers.reproduction import Reproduction
     from experiments.direct_runs.histories import batches
     from experiments.engines import custom_parties
     from experiments.running.progress import showing_progress

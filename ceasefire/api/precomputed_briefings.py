@@ -9,7 +9,7 @@ from analysis.documents.briefing.answers import Briefing
 from analysis.documents.briefing.assessment_file import Assessment
 from analysis.documents.briefing.cases import AGREED, CASE, RELIABLE
 from analysis.documents.briefing.measurements import Selection, scenario_of
-from analysis.results import Results
+from analysis.results.study_results import Results
 from analysis.storage.results_folder import ukraine_alone_frame
 from ceasefire.api.briefings import loopholes
 from environment.frameworks.names import UKRAINE_ACTS

@@ -8,10 +8,8 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from analysis.answers.answer import Answer, story_text
-from analysis.answers.exports.call import records_call
-from analysis.answers.result import EstimateRow, Result
 from analysis.answers.without_effect import announce_unused_settings
-from analysis.figures.axes import ChartAxes, axes_or_new
+from analysis.charts.axes import ChartAxes, axes_or_new
 from analysis.one_run.explanation import Explanation, explain_ending
 from analysis.one_run.history import CeasefireHistory, Engine, simulate_comparison
 from analysis.one_run.summary import (
@@ -23,6 +21,8 @@ from analysis.one_run.summary import (
     story_lines,
     why_sentences,
 )
+from analysis.results.exports.call import records_call
+from analysis.results.result import EstimateRow, Result
 from analysis.wording.limits import announce_warnings, scenario_caveats
 from ceasefire.api.errors import names_arguments
 from environment.errors import BadInput, nearest

@@ -8,7 +8,7 @@ from dataclasses import replace
 from numbers import Real
 from typing import TYPE_CHECKING, Any
 
-from analysis.answers.exports.call import records_call
+from analysis.results.exports.call import records_call
 from ceasefire.api.errors import names_arguments
 from ceasefire.api.inputs import FrameworkLike, framework_source, merged_settings
 from environment.errors import BadInput

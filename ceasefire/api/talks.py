@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, Any, cast
 
 import mesa  # noqa: F401 - first, since it searches all modules that are loaded
 
-from analysis.answers.exports.call import records_call
-from analysis.talks.results import Negotiation
+from analysis.results.exports.call import records_call
+from analysis.results.talks.one_negotiation import Negotiation
 from ceasefire.api.errors import names_arguments
 from ceasefire.api.inputs import merged_settings, name_or_path
 from ceasefire.api.running import Execution, check_outcomes, results_folder
@@ -31,7 +31,7 @@ from experiments.talks.setting import WITHOUT_GUARANTEE, Setting, refuse_package
 from experiments.talks.worth import VALUING, ProgressCallback
 
 if TYPE_CHECKING:
-    from analysis.talks.study_results import TalksResults
+    from analysis.results.talks.study_results import TalksResults
     from experiments.designs.study import Study
     from experiments.settings.scenario import Scenario
 
@@ -155,9 +155,9 @@ class TalksSweep:
     @contextmanager
     def simulating(self) -> Iterator[TalksResults]:
         """Value the packages, store the missing negotiations and yield their results, while the folder is locked."""
+        from analysis.results.talks.experiment import framework_warnings
+        from analysis.results.talks.study_results import TalksResults
         from analysis.storage.results_folder import open_unchecked
-        from analysis.talks.experiment import framework_warnings
-        from analysis.talks.study_results import TalksResults
         from experiments.sweep import locked_sweep
 
         execution, negotiations = self._execution, self._design.size()
@@ -198,7 +198,7 @@ def _checked_engine(engine: str | None) -> str:
 def _checked_study(study: Study) -> Study:
     """Return a study whose quantities have the names of the talks; raise `BadInput` if talks cannot run it."""
     from analysis.estimation.talks_quantities import talks_quantity
-    from analysis.talks.study_results import talks_baseline
+    from analysis.results.talks.study_results import talks_baseline
 
     talks_baseline(study.baseline)
     if study.precision:

@@ -17,7 +17,7 @@ from experiments.designs.study_model import HEADLINE_RUNS, Study
 from experiments.designs.targets import values_to_try
 
 if TYPE_CHECKING:
-    from analysis.results import Results
+    from analysis.results.study_results import Results
 
 
 @names_arguments

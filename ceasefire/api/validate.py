@@ -7,11 +7,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import batched
 from typing import Any, Literal, overload
 
-from analysis.answers.exports.call import records_call
 from analysis.evidence import enforcers, other_ceasefires, pattern_runs, patterns
 from analysis.evidence.direction_result import DirectionValidation
 from analysis.evidence.pattern_result import PatternValidation, sizes_per_draw
 from analysis.evidence.signs import PAIRS, Task, judge_signs, load_signs, signs, simulate_outcomes
+from analysis.results.exports.call import records_call
 from ceasefire.api.errors import names_arguments
 from environment.errors import BadInput, nearest
 from environment.support.plain_values import plain_arguments, whole_number

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from analysis.answers.outlook_results import NAME
+from analysis.results.outlook_results import NAME
 from ceasefire.api.outlook import outlook
 from ceasefire.commands.options import figure_names
 from ceasefire.commands.output import Output

@@ -13,8 +13,8 @@ from environment.support.platforms import prints_unicode, shell_quote
 from experiments.storage.export_folder import LOOSE_FILES, ExportKind, export_to
 
 if TYPE_CHECKING:
-    from analysis.answers.result import Result
     from analysis.documents.stored_answer.runs_file import WithRuns
+    from analysis.results.result import Result
 
 
 class Output:

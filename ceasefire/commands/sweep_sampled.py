@@ -12,7 +12,7 @@ from analysis.documents.printed_details import detail_tables, harm_tables
 from analysis.sensitivity.over_draws import MOSTLY_NOISE
 
 if TYPE_CHECKING:
-    from analysis.sensitivity.sampled_results import SampledResults
+    from analysis.results.sampled_results import SampledResults
 
 
 def band_line(row: Mapping[Any, Any]) -> str:

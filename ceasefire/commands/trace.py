@@ -10,7 +10,7 @@ from ceasefire.commands.output import Output
 from environment.errors import BadInput, CeasefireError
 
 if TYPE_CHECKING:
-    from analysis.formats.named_numbers import NamedEstimate
+    from analysis.wording.named_numbers import NamedEstimate
 
 RESULTS = Path("results")
 """The folder that is searched for reports if ``--report`` is not given."""
@@ -68,7 +68,7 @@ def _as_list(number: str, matches: Sequence[tuple[Path, NamedEstimate]]) -> str:
 
 def _find(number: str, report: str | None) -> list[tuple[Path, NamedEstimate]]:
     """Return the reported numbers that match a name, macro or value, each with the path of its report."""
-    from analysis.formats.named_numbers import JSON, read_numbers
+    from analysis.wording.named_numbers import JSON, read_numbers
     from ceasefire.publishing.trace import candidates, reports_under, unknown_number
 
     if report is not None:

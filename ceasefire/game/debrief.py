@@ -12,8 +12,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from analysis.answers.answer import Answer
-from analysis.answers.exports.notebook import notebook_html
 from analysis.estimation.reported import NORMAL_95
+from analysis.results.exports.notebook import notebook_html
 from ceasefire.game import orders, wording
 from ceasefire.game.hidden import FIXED, REDRAWN, Futures, RecordedChoice
 from ceasefire.game.news import delegated

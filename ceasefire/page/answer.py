@@ -10,11 +10,11 @@ from matplotlib.figure import Figure
 from matplotlib.text import Text
 
 from analysis.answers.answer import words_and_command
-from analysis.answers.result import Result
+from analysis.charts.axes import RESIZABLE, title_of
+from analysis.charts.frame import FORMS, house_style, printable, rendered
 from analysis.documents.stored_answer.answer_table import answer_table
-from analysis.figures.axes import RESIZABLE, title_of
-from analysis.figures.frame import FORMS, house_style, printable, rendered
-from analysis.formats.table_files import signed_csv
+from analysis.results.result import Result
+from analysis.wording.table_files import signed_csv
 
 
 def answer_words(result: Result, with_advice: bool = True) -> dict[str, Any]:

@@ -12,7 +12,7 @@ from typing import Any
 from matplotlib.figure import Figure
 from matplotlib.patches import Rectangle
 
-from analysis.figures.frame import house_style, rendered
+from analysis.charts.frame import house_style, rendered
 from analysis.storage.atomic_folder import place_whole, refuse_others
 from ceasefire.page.article.answers import write_json, write_stories
 from ceasefire.page.article.explainer import COLOURS

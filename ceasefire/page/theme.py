@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from analysis.figures.colours import Colour
+from analysis.charts.colours import Colour
 
 MEANINGS = {"pa": Colour.PLAN, "ua": Colour.UKRAINE, "ru": Colour.RUSSIA, "mo": Colour.MONITORING}
 """The colours with a meaning, by the name of their CSS variable and class."""

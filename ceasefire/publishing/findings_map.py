@@ -8,9 +8,9 @@ import numpy as np
 from matplotlib.colors import LinearSegmentedColormap
 from matplotlib.figure import Figure
 
-from analysis.figures.colours import Colour
-from analysis.figures.frame import captioned, house_style, panels
-from analysis.results import Results
+from analysis.charts.colours import Colour
+from analysis.charts.frame import captioned, house_style, panels
+from analysis.results.study_results import Results
 from ceasefire.publishing.paper.selections import SELECTIONS, point_at
 from environment.parameters import defaults
 from environment.support.formatting import between, format_percent, format_points

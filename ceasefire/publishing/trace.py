@@ -13,7 +13,6 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from analysis.answers.changes import stored_changes
 from analysis.documents.report.main_table import ESTIMATES_FILE, recalculate
 from analysis.documents.report.measured_numbers import DECLARED, OWN
 from analysis.documents.report.replay import K, replay_commands
@@ -27,8 +26,10 @@ from analysis.documents.report.report_tables import (
     measured_tables,
 )
 from analysis.documents.report.what_if import CHANGE_FILE, change_table
-from analysis.effects.deterrence import PARTS
-from analysis.formats.named_numbers import (
+from analysis.estimation.effects.deterrence import PARTS
+from analysis.results.changes import stored_changes
+from analysis.storage.results_folder import ResultsFolder, group_of, open_unchecked
+from analysis.wording.named_numbers import (
     ENDINGS,
     JSON,
     NamedEstimate,
@@ -37,8 +38,7 @@ from analysis.formats.named_numbers import (
     read_numbers,
     registry,
 )
-from analysis.formats.tables import Table
-from analysis.storage.results_folder import ResultsFolder, group_of, open_unchecked
+from analysis.wording.tables import Table
 from ceasefire.publishing.paper.archive import files_of_paper
 from ceasefire.publishing.paper.earlier_results import EARLIER, count_verdicts
 from ceasefire.publishing.paper.paper_numbers import closed_forms, study_numbers

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 import click
 
 import ceasefire
-from analysis.effects.mechanisms import mechanisms
+from analysis.estimation.effects.mechanisms import mechanisms
 from analysis.estimation.event_counts import COUNTED_COLUMNS
 from analysis.estimation.event_kinds import EVENTS, LABELS
 from analysis.estimation.quantities import KEYS_BY_TOPIC, QUANTITIES, RELATIVE_QUANTITIES

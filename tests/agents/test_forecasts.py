@@ -12,7 +12,7 @@ from agents.reasoning.choice import trust_after
 from agents.reasoning.ladder import ATTACK
 from agents.us_backing import COMMITTED, CONDITIONAL, DISENGAGED
 from analysis.answers.without_effect import scenario_notes
-from analysis.closed_forms import StandaloneRussia, advantage_of_persisting
+from analysis.evidence.closed_forms import StandaloneRussia, advantage_of_persisting
 from analysis.wording.limits import scenario_warnings
 from ceasefire.solvers.games.ceasefire_parameters import case_parameters
 from environment.errors import BadInput

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from matplotlib.figure import Figure
 
-from analysis.results import FIGURES, Results
+from analysis.results.study_results import FIGURES, Results
 from tests.support.command_line import printed
 
 

@@ -16,11 +16,11 @@ from analysis.documents.report.report_tables import gain_tables, likely_tables, 
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.talks_quantities import TALKS_QUANTITIES
 from analysis.estimation.vocabulary import Measure
-from analysis.results import Results
+from analysis.results.study_results import Results
+from analysis.results.talks.experiment import talks_experiment
 from analysis.storage.results_folder import open_unchecked
 from analysis.talks.agreement import MEANS as MEANS_OF_TALKS
 from analysis.talks.agreement import talks_table
-from analysis.talks.experiment import talks_experiment
 from ceasefire.commands.options import SECTIONS
 from ceasefire.page.tools.folders import stored_answer
 from tests.support.command_line import printed

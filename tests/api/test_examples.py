@@ -8,7 +8,7 @@ from matplotlib import pyplot
 
 import ceasefire
 
-PARTS = "analysis.study."
+PARTS = "analysis.results.study."
 """The package of the base classes whose examples run with those of `Results`."""
 NAMES = ["ceasefire", *ceasefire.__all__]
 QUICK = {"BadInput", "CeasefireError", "Framework", "Run", "Study", "build", "main", "run"}

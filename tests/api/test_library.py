@@ -13,7 +13,7 @@ from matplotlib.figure import Figure
 
 import ceasefire
 from analysis.estimation.estimate_table import UKRAINE_ALONE
-from analysis.results import Results
+from analysis.results.study_results import Results
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.studies import as_study
 from ceasefire.api.sweeps import comparison

@@ -9,10 +9,10 @@ import pytest
 from docx import Document
 
 import ceasefire
-from analysis.answers.outlook_results import News, check_matches
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimators import conditional_level
 from analysis.estimation.quantities import LASTS
+from analysis.results.outlook_results import News, check_matches
 from benchmarks.beliefs import logged_futures
 from experiments.compiled import simulate_many
 from experiments.settings.scenario import resolve

@@ -10,7 +10,7 @@ import pytest
 from agents.talks.verdicts import Verdict
 from analysis.estimation.estimates import proportion
 from analysis.estimation.reported import Estimate
-from analysis.talks.package import PackageResults
+from analysis.results.talks.package import PackageResults
 from ceasefire import BadInput, evaluate_package
 from ceasefire.api.in_memory import results_in_memory
 from environment.talks.packages import code_of, package_words

@@ -7,7 +7,7 @@ import pytest
 from matplotlib.figure import Figure
 
 import ceasefire
-from analysis.figures.axes import title_of
+from analysis.charts.axes import title_of
 from environment.log import TALKS_ENDINGS
 from experiments.talks.course import Course
 from experiments.versioning.identity import SEMANTICS

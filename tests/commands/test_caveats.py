@@ -12,9 +12,9 @@ from matplotlib.figure import Figure
 from matplotlib.text import Text
 
 import ceasefire
+from analysis.charts import frame
 from analysis.documents.briefing.annexes import annex_studies
 from analysis.documents.briefing.cases import brief_study
-from analysis.figures import frame
 from ceasefire.api.briefings import briefing
 from ceasefire.page.dashboard import pictures as mesa_pictures
 from ceasefire.page.request import CeasefireRequest, playback

@@ -7,8 +7,8 @@ import pandas as pd
 import pytest
 
 import ceasefire
+from analysis.charts.picture import Picture
 from analysis.evidence.prediction import FILE as PREDICTION
-from analysis.figures.picture import Picture
 from ceasefire.commands.predict import PAGE_FILE
 from ceasefire.page import export
 from experiments.storage.export_folder import export_to, one_message

@@ -8,7 +8,7 @@ from pathlib import Path
 import pandas as pd
 import pytest
 
-from analysis.figures.picture import Picture
+from analysis.charts.picture import Picture
 from ceasefire import BadInput, Framework, Game, Results, Study, TalksResults, compare, compare_events
 from ceasefire.solvers.learning.result import LearningResult
 from environment.support.user_files import output_file, tracking_files, write_file, write_files

@@ -8,7 +8,7 @@ import sys
 import pandas as pd
 import pytest
 
-from analysis.results import Results
+from analysis.results.study_results import Results
 from environment.support.platforms import shell_join
 from tests.support.command_line import ceasefire, printed, table_in
 from tests.support.effect_tables import headline_of

@@ -10,9 +10,9 @@ import pandas as pd
 import pytest
 from click.testing import Result
 
-from analysis.formats.point_columns import joined
+from analysis.estimation.point_columns import joined
+from analysis.results.talks.study_results import TalksResults
 from analysis.talks.negotiation import agreement_reason, open_issues
-from analysis.talks.study_results import TalksResults
 from environment.log import TALKS_ENDINGS
 from environment.support.platforms import shell_split
 from environment.talks.model import AGREED

@@ -14,8 +14,8 @@ from xml.etree import ElementTree
 import numpy as np
 import pytest
 
-from analysis.figures.colours import Colour
-from analysis.results import Results
+from analysis.charts.colours import Colour
+from analysis.results.study_results import Results
 from ceasefire.page.request import own_framework
 from environment.frameworks.framework import Framework
 from environment.frameworks.text import differences

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from analysis.estimation.estimate_table import UKRAINE_ALONE
-from analysis.results import Results
+from analysis.results.study_results import Results
 from ceasefire.page.article.answers import DATA, fingerprint, questions, renew_texts, with_texts
 from ceasefire.page.article.first_section import USUAL as USUAL_POSITION
 from ceasefire.page.article.first_section import headline

@@ -16,8 +16,8 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.answers.changes import CANDIDATES
 from analysis.evidence.signs import signs
+from analysis.results.changes import CANDIDATES
 from ceasefire import compare, main, sweep
 from environment.log import Event
 from experiments.compose import compose

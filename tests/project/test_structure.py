@@ -114,16 +114,18 @@ def test_the_order_of_imports_covers_every_source_folder() -> None:
 
 
 ANALYSIS_ORDER = (
-    "estimation", "wording", "closed_forms", "formats", "effects", "survival", "storage", "figures", "answers",
-    "one_run", "sensitivity", "talks", "study", "results", "conclusions",
-    "answers.changes", "sensitivity.sampled_results",  # they build on `Results`, but their paths are public
-    "opening", "evidence", "documents", "why",
+    "estimation", "wording", "storage", "charts", "answers", "one_run", "sensitivity", "talks", "results",
+    "evidence", "documents",
 )  # fmt: skip
 
 
 def rank_in_analysis(module: str) -> int:
-    name = module.removeprefix("analysis.")
-    return ANALYSIS_ORDER.index(name if name in ANALYSIS_ORDER else name.partition(".")[0])
+    return ANALYSIS_ORDER.index(module.split(".")[1])
+
+
+def test_the_analysis_and_its_tests_have_the_same_folders() -> None:
+    for top in ("analysis", "tests/analysis"):
+        assert {path.parent.name for path in (ROOT / top).glob("*/*.py")} == set(ANALYSIS_ORDER)
 
 
 @pytest.mark.slow
@@ -157,7 +159,7 @@ ENGINES = {
     "experiments.running.runner", "experiments.running.in_memory",
     "environment.engine.live",
 }  # fmt: skip
-SIMULATING = ("analysis.evidence", "analysis.closed_forms", "analysis.one_run", "publishing.calibration")
+SIMULATING = ("analysis.evidence", "analysis.one_run", "publishing.calibration")
 """The parts of the analysis and of publishing that may run simulations, because they choose their own parameters."""
 
 

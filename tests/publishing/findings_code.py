@@ -12,8 +12,8 @@ from typing import Any
 
 import numpy as np
 
-from analysis.formats.named_numbers import NamedEstimate
-from analysis.results import Results
+from analysis.results.study_results import Results
+from analysis.wording.named_numbers import NamedEstimate
 from ceasefire.publishing.findings import Finding
 from ceasefire.publishing.paper.claims import CALL, FORMS
 from ceasefire.publishing.paper.finding_tables import table_rows

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from analysis.formats.named_numbers import number
+from analysis.wording.named_numbers import number
 from ceasefire.publishing.paper.claims import (
     HOLDS,
     Claim,

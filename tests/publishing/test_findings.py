@@ -13,7 +13,7 @@ import pytest
 
 from analysis.documents.briefing import shipped
 from analysis.estimation.estimate_table import UKRAINE_ALONE
-from analysis.formats.named_numbers import number
+from analysis.wording.named_numbers import number
 from ceasefire.api.sweeps import comparison
 from ceasefire.commands import paper, regeneration
 from ceasefire.commands.findings import basis, remaining_steps, run_steps

@@ -20,14 +20,14 @@ import pytest
 from click.testing import CliRunner, Result
 
 import ceasefire
-from analysis.answers.charts.estimates_chart import draw_estimates
 from analysis.documents.rendering import typeset
 from analysis.documents.report.report_data import report_context
 from analysis.documents.report.report_tables import design_table, effect_tables, headline_tables
 from analysis.estimation.quantities import LASTS, QUANTITIES
 from analysis.estimation.quantity_estimates import estimate_change
-from analysis.formats.named_numbers import read_numbers, registry
+from analysis.results.plots.estimates_chart import draw_estimates
 from analysis.storage.results_folder import open_results
+from analysis.wording.named_numbers import read_numbers, registry
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.sweeps import comparison
 from ceasefire.commands import findings, regeneration

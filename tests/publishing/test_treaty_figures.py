@@ -12,8 +12,8 @@ from matplotlib.figure import Figure
 from analysis.answers.varied_assumptions import varied_rows
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.over_assumptions import OverAssumptions
-from analysis.formats.named_numbers import number, registry
-from analysis.formats.table_files import signed_csv
+from analysis.wording.named_numbers import number, registry
+from analysis.wording.table_files import signed_csv
 from ceasefire.publishing.paper.plan import SOURCES, VARIED_TERMS, PaperResults, load_plan
 from ceasefire.publishing.paper.terms_chart import TERMS, plot_worth, terms_finding
 from ceasefire.publishing.paper.treaty_figures import charts_of, plot_concessions

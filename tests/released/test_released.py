@@ -19,10 +19,10 @@ from typing import Any
 
 import pytest
 
-from analysis.closed_forms import ClosedForms
 from analysis.documents.report.report_data import report_context
 from analysis.documents.report.report_tables import likely_tables
-from analysis.results import Results
+from analysis.evidence.closed_forms import ClosedForms
+from analysis.results.study_results import Results
 from analysis.storage.results_folder import open_unchecked
 from ceasefire import load
 from environment.errors import BadInput, CeasefireError, FolderInUse

@@ -11,7 +11,7 @@ from pathlib import Path
 import numpy as np
 import pytest
 
-from analysis.effects.mechanisms import mechanisms
+from analysis.estimation.effects.mechanisms import mechanisms
 from experiments.engines import Engine
 from experiments.running.shards import run_shard
 from experiments.settings.plain_names import ARRIVAL, UNDERLYING
@@ -155,7 +155,7 @@ def invented_model():
         patch.setattr("experiments.running.shards.declared_outcomes", lambda path: {})
         patch.setattr("experiments.running.shards.over_sets", _over_ranges)
         patch.setattr(
-            "analysis.why.mechanisms", lambda: {key: mechanisms()[key] for key in ("deterrence", "wear")}
+            "ceasefire.api.why.mechanisms", lambda: {key: mechanisms()[key] for key in ("deterrence", "wear")}
         )
         patch.setattr("ceasefire.api.changes.CANDIDATES", ASSUMPTIONS)
         patch.setattr("experiments.running.workers.load_ahead", lambda path: None)

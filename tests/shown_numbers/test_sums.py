@@ -4,8 +4,8 @@ import random
 
 import pytest
 
-from analysis.answers.changes import ChangeResults
 from analysis.documents.briefing.briefing_files import with_numbers
+from analysis.results.changes import ChangeResults
 from ceasefire.page.article.texts import moved
 from ceasefire.page.ask.screen import wording
 from tests.analysis.documents.test_briefing import briefing_of

@@ -90,7 +90,7 @@ def test_the_numbers_over_the_assumptions_are_in_every_file(capped):
 
 def test_every_text_has_the_same_findings(capped, tmp_path, monkeypatch):
     monkeypatch.setattr(
-        "analysis.answers.exports.word_document.WordDocument.add_chart", lambda *_, **__: None
+        "analysis.results.exports.word_document.WordDocument.add_chart", lambda *_, **__: None
     )
     low, high = (f"{100 * end.value:.0f} points" for end in capped.over_assumptions.deciding[0][1:3])
     _, memo = reading.memo_parts(capped.memo(tmp_path / "memo.docx").read_bytes())

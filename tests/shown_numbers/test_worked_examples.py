@@ -8,13 +8,13 @@ import pandas as pd
 import pytest
 
 from analysis.answers.answer import Answer
-from analysis.answers.exports.number_rows import NumberRow
+from analysis.answers.number_rows import NumberRow
 from analysis.documents.stored_answer.answer_table import answer_table, case_table
-from analysis.effects.mechanisms import attribute
 from analysis.estimation.arms import Arm
+from analysis.estimation.effects.mechanisms import attribute
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.vocabulary import Measure
-from analysis.formats.table_files import workbook
+from analysis.wording.table_files import workbook
 from tests.support.toy_designs import toy_results, with_outcomes
 
 

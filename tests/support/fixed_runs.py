@@ -8,7 +8,7 @@ from zlib import crc32
 import numpy as np
 import pandas as pd
 
-from analysis.results import Results
+from analysis.results.study_results import Results
 from environment.log import HOUR_MS, Event, Row
 from experiments.designs.study import parse_study
 

@@ -6,12 +6,12 @@ import numpy as np
 import pandas as pd
 
 from analysis.answers.cases import Cases
+from analysis.charts.case_rows import Case
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimate_table import OWN, UKRAINE_ALONE
 from analysis.estimation.quantities import HOLDS
 from analysis.estimation.range_effects import range_effects
-from analysis.figures.case_rows import Case
-from analysis.results import Results
+from analysis.results.study_results import Results
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.studies import Study
 from experiments.designs.study import parse_study

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 
-from analysis.formats.named_numbers import NamedEstimate, number
+from analysis.wording.named_numbers import NamedEstimate, number
 from ceasefire.publishing.paper.claims import NUMBERS, judge, load_claims
 from ceasefire.publishing.paper.finding_tables import TEXTS, table_rows
 from ceasefire.publishing.paper.plan import SOURCES

@@ -134,7 +134,7 @@ def count_shards(names: Iterable[str]) -> int:
 
 def assert_same_calibrated_results(folder: Path, other: Path) -> None:
     """Assert that two folders of `CALIBRATED_STUDY` have the same bytes and the same estimates, intervals included."""
-    from analysis.results import Results
+    from analysis.results.study_results import Results
 
     assert stored(folder) == stored(other)
     assert "baselines/000007-ukraine-acts-00000000.parquet" in stored(folder)

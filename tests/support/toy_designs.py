@@ -6,7 +6,7 @@ import numpy as np
 import pandas as pd
 
 from analysis.estimation.quantities import QUANTITIES, columns_needed
-from analysis.results import Results
+from analysis.results.study_results import Results
 from experiments.designs.study import parse_study
 from experiments.versioning.identity import SEMANTICS
 

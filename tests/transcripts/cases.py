@@ -18,7 +18,7 @@ from analysis.documents.effect_sections import build_sections
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantity_text import describe_ceasefires
 from analysis.evidence.signs import RIGHT, UNCLEAR, WRONG
-from analysis.results import Results
+from analysis.results.study_results import Results
 from analysis.wording import phrases
 from analysis.wording.setting_words import describe_settings
 from ceasefire.api.in_memory import results_in_memory
@@ -29,10 +29,10 @@ from environment.engine.compiler.kernel import ROOT
 from experiments.designs.study import load_study
 from experiments.settings.scenario import resolve, resolve_with_ranges
 from experiments.sweep import compare_study
-from tests.analysis.answers.test_reproduction import variant
 from tests.analysis.answers.test_without_effect import UNUSED
 from tests.analysis.estimation.test_estimate_table import RISING, synthetic
 from tests.analysis.evidence.test_events import incomparable
+from tests.analysis.results.test_reproduction import variant
 from tests.analysis.sensitivity.test_all_assumptions import synthetic as all_assumptions
 from tests.api.test_validation_results import directions, three_patterns
 from tests.support.invented_results import (

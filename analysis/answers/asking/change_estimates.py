@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
-from analysis.answers.exports.number_rows import POINTS, NumberRow
-from analysis.answers.exports.tidy import Selection
-from analysis.answers.words.main_table import MainTable
+from analysis.answers.main_table import MainTable
+from analysis.answers.number_rows import POINTS, NumberRow
+from analysis.answers.tidy import Selection
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimate_table import (
     CONTRIBUTION,

@@ -8,7 +8,7 @@ from contextlib import suppress
 from typing import Any
 
 from analysis.answers.asking.experiment import Experiment
-from analysis.effects.factorial import DesignCell, Layout, Place
+from analysis.estimation.effects.factorial import DesignCell, Layout, Place
 from analysis.estimation.event_counts import as_list, check_choice
 from analysis.wording.assumptions import with_clauses
 from environment.errors import BadInput

@@ -19,8 +19,8 @@ from analysis.answers.asking.replayed import (
     with_totals,
     without_outcomes,
 )
-from analysis.effects.factorial import DesignCell, Factor, Layout, Place
 from analysis.estimation.arms import Arm
+from analysis.estimation.effects.factorial import DesignCell, Factor, Layout, Place
 from analysis.estimation.estimate_table import EstimateTable
 from analysis.estimation.event_counts import Count, check_choice
 from analysis.estimation.event_kinds import LABELS, PARTNERS, PERIODS

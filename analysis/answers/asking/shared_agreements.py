@@ -8,9 +8,9 @@ from typing import NamedTuple
 
 import numpy as np
 
-from analysis.answers.exports.number_rows import NumberRow, effect_rows
-from analysis.effects.factorial import Effect, Factorial, Layout, Place
+from analysis.answers.number_rows import NumberRow, effect_rows
 from analysis.estimation.arms import Arm, common_replications, select_runs
+from analysis.estimation.effects.factorial import Effect, Factorial, Layout, Place
 from analysis.estimation.estimate_table import OWN
 from analysis.estimation.talks_quantities import AGREED, ISSUES
 from environment.support.formatting import counted

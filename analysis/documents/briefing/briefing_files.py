@@ -15,6 +15,8 @@ from markupsafe import Markup
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
+from analysis.charts.colours import GREY
+from analysis.charts.frame import VIOLATOR_LINES, house_style, label_ends, rendered
 from analysis.documents.briefing.annexes import annex_table
 from analysis.documents.briefing.answers import TOO_FEW_RUNS, WORDS, Briefing, NumberTable
 from analysis.documents.briefing.assessment_file import Assessment
@@ -32,10 +34,8 @@ from analysis.documents.briefing.measurements import (
 from analysis.documents.rendering import Drawing, has_typst, html_page, pdf_document
 from analysis.documents.report.report_files import place_report
 from analysis.estimation.quantities import SPARED
-from analysis.figures.colours import GREY
-from analysis.figures.frame import VIOLATOR_LINES, house_style, label_ends, rendered
-from analysis.formats.named_numbers import NamedEstimate, number_files
 from analysis.storage.results_folder import ResultsFolder, open_unchecked
+from analysis.wording.named_numbers import NamedEstimate, number_files
 from analysis.wording.rests_on import declared, labelled
 from environment.frameworks.framework import short_title
 from environment.support.formatting import PARENTHESES, between, fixed, format_percent

@@ -16,7 +16,7 @@ from analysis.documents.briefing.assessment_file import Assessment
 from analysis.documents.briefing.cases import brief_study
 from analysis.documents.briefing.measurements import Selection
 from analysis.estimation.estimates import Estimate
-from analysis.formats.named_numbers import round_significant
+from analysis.wording.named_numbers import round_significant
 from experiments.designs.study import DEFAULT_SEED, Study
 from experiments.designs.study_model import HEADLINE_RUNS
 from experiments.settings.scenario import listed_frameworks

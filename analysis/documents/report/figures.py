@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from analysis.answers.charts.estimates_chart import NAME
-from analysis.answers.range_results import main_ranking
 from analysis.answers.ranking import Ranking
+from analysis.charts.spread import draw_spread
+from analysis.charts.survival import draw_incidence
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.report_data import ComparedArms, ReportContext, typical_points
-from analysis.effects.spread import notable_runs
+from analysis.estimation.distinct_labels import distinct_labels
+from analysis.estimation.effects.spread import notable_runs
 from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE
-from analysis.figures.spread import draw_spread
-from analysis.figures.survival import draw_incidence
-from analysis.formats.distinct_labels import distinct_labels
-from analysis.survival.curves import ending_curves
-from analysis.talks.experiment import talks_experiment, zone_figure
+from analysis.estimation.survival.curves import ending_curves
+from analysis.results.plots.estimates_chart import NAME
+from analysis.results.range_results import main_ranking
+from analysis.results.talks.experiment import talks_experiment, zone_figure
 from analysis.wording.labels import outcome_name, total_warning
 from analysis.wording.notes import NO_FORECAST
 from analysis.wording.phrases import MONTE_CARLO

@@ -11,15 +11,15 @@ from analysis.documents.report.measured_numbers import DECLARED, OWN
 from analysis.documents.report.report_data import ReportContext, groups_of, ukraine_alone_groups
 from analysis.estimation.arms import YEAR
 from analysis.estimation.estimate_table import FIRST_CASE, MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.point_columns import joined, place_cells
 from analysis.estimation.quantities import HOLDS, QUANTITIES
-from analysis.formats.named_numbers import NamedEstimate, Selector, round_significant
-from analysis.formats.point_columns import joined, place_cells
-from analysis.formats.tables import Cell, Table
+from analysis.wording.named_numbers import NamedEstimate, Selector, round_significant
 from analysis.wording.notes import ranked
 from analysis.wording.phrases import capital
+from analysis.wording.tables import Cell, Table
 
 if TYPE_CHECKING:
-    from analysis.results import Results
+    from analysis.results.study_results import Results
 
 ESTIMATES = "estimates"
 """The name of the main table."""

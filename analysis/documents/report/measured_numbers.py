@@ -16,23 +16,22 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pandas as pd
 
-from analysis.effects.study_tables import headline_view
+from analysis.estimation.effects.study_tables import headline_view
 from analysis.estimation.estimate_table import MONITORING_ONLY
+from analysis.estimation.point_columns import cell, place_columns, places
 from analysis.estimation.quantities import HEADLINE
 from analysis.estimation.quantity_text import describe_period
 from analysis.estimation.quantity_types import Quantity
 from analysis.estimation.reported import ENDS
-from analysis.formats.named_numbers import NamedEstimate, Selector, name_of, number, part_of
-from analysis.formats.point_columns import place_columns, places, point_titles
-from analysis.formats.table_files import cell
-from analysis.wording.labels import describe_incentive, labelled_value, outcome_name
+from analysis.wording.labels import describe_incentive, labelled_value, outcome_name, point_titles
+from analysis.wording.named_numbers import NamedEstimate, Selector, name_of, number, part_of
 from analysis.wording.phrases import capital
 from environment.parameters import VIOLATORS
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.settings.violators import LOSS
 
 if TYPE_CHECKING:
-    from analysis.results import Results
+    from analysis.results.study_results import Results
     from experiments.designs.study import Study
 
 OWN = "report/tables/"

@@ -11,19 +11,19 @@ from typing import Any
 import pandas as pd
 
 from analysis.answers.caveats import study_caveats
-from analysis.answers.result import Result
-from analysis.closed_forms import ClosedForms, closed_forms
 from analysis.documents.report.measured_numbers import Naming, stored_text
 from analysis.documents.report.replay import ReplayCommands, replay_commands
 from analysis.estimation.arms import common_replications
 from analysis.estimation.estimate_table import MONITORING_ONLY, OWN
 from analysis.estimation.estimates import CONFIDENCE
-from analysis.formats.named_numbers import NamedEstimate, Selector
-from analysis.formats.point_columns import with_cells
-from analysis.results import Results
-from analysis.sensitivity.sampled_results import SampledResults
+from analysis.estimation.point_columns import with_cells
+from analysis.evidence.closed_forms import ClosedForms, closed_forms
+from analysis.results.result import Result
+from analysis.results.sampled_results import SampledResults
+from analysis.results.study_results import Results
 from analysis.storage.results_folder import ResultsFolder, group_of, run_columns, ukraine_alone_frame
 from analysis.talks.agreement import talks_table
+from analysis.wording.named_numbers import NamedEstimate, Selector
 from environment.errors import RunFailed
 from experiments.designs.design import OBSERVE_ONLY, typed_arm
 from experiments.storage.layout import BASELINES
@@ -77,7 +77,7 @@ class ReportContext:
     def answered(self) -> Result | None:
         """The result whose answer and chart open the report; None if the runs allow none."""
         if self.study.kind == "talks":
-            from analysis.talks.study_results import TalksResults  # loads Mesa
+            from analysis.results.talks.study_results import TalksResults  # loads Mesa
 
             return TalksResults.from_folder(self.stored)
         return self.results if self.has_estimates else self.sample

@@ -5,15 +5,15 @@ from __future__ import annotations
 from dataclasses import replace
 
 from analysis.answers.asking.change_estimates import DIFFERENCE
-from analysis.answers.changes import ChangeResults
-from analysis.answers.exports.tidy import MAIN
+from analysis.answers.tidy import MAIN
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.content import Content
 from analysis.documents.report.measured_numbers import OWN
 from analysis.documents.report.report_data import ReportContext
-from analysis.formats.named_numbers import NamedEstimate, Selector
-from analysis.formats.tables import Cell, Table
+from analysis.results.changes import ChangeResults
+from analysis.wording.named_numbers import NamedEstimate, Selector
 from analysis.wording.phrases import capital
+from analysis.wording.tables import Cell, Table
 from experiments.designs.study_model import CHANGE
 
 CHANGE_FILE = f"{OWN}{CHANGE}.csv"

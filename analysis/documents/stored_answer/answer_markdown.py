@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from textwrap import indent
 
 from analysis.answers.answer import METHOD, BaseAnswer, Part, words_and_command
-from analysis.formats.tables import MARKS, markdown_table
+from analysis.wording.tables import MARKS, markdown_table
 
 LIST_MARK = re.compile(r"^(\d*)((?<=\d)[.)]|(?<!\d)[-+])(?= |$)")
 """Matches what would begin a list at the start of a line."""

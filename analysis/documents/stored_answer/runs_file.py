@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from analysis.answers.changes import ChangeResults
-from analysis.answers.result import Result
-from analysis.formats.table_files import signed_csv
-from analysis.results import Results
+from analysis.results.changes import ChangeResults
+from analysis.results.result import Result
+from analysis.results.study_results import Results
 from analysis.storage.results_folder import open_unchecked
+from analysis.wording.table_files import signed_csv
 from experiments.storage.explanation import is_explanation
 from experiments.storage.layout import RUNS_TABLE, is_shard
 

@@ -7,11 +7,11 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from pathlib import Path
 
-from analysis.answers.result import Result
 from analysis.documents.stored_answer.answer_files import sheet_lines
 from analysis.documents.stored_answer.answer_markdown import answer_markdown
 from analysis.documents.stored_answer.answer_table import answer_table, case_table
-from analysis.formats.table_files import signed_csv, workbook
+from analysis.results.result import Result
+from analysis.wording.table_files import signed_csv, workbook
 from environment.errors import BadInput
 from environment.support.formatting import listed
 from environment.support.user_files import user_path

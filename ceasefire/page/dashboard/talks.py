@@ -13,7 +13,7 @@ import solara
 from mesa.visualization import Slider, SolaraViz
 from mesa.visualization.utils import force_update, update_counter
 
-from analysis.figures.frame import house_style, rendered
+from analysis.charts.frame import house_style, rendered
 from analysis.talks.answer import answer_sentences, terms_rows, without_given_guarantee
 from analysis.talks.demands import Demands
 from analysis.talks.demands_chart import demands_figure

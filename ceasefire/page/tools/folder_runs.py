@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from analysis.answers.changes import ChangeResults
-from analysis.answers.experiment_results import ExperimentResults
 from analysis.estimation.estimate_table import FIXED
-from analysis.results import Results
+from analysis.results.changes import ChangeResults
+from analysis.results.experiment_results import ExperimentResults
+from analysis.results.study_results import Results
 from analysis.wording.labels import framework_title
 from analysis.wording.phrases import capital
 from analysis.wording.setting_words import describe_settings

@@ -7,14 +7,14 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
-from analysis.answers.experiment_results import ExperimentResults
-from analysis.answers.result import Result
 from analysis.estimation.arms import YEAR
 from analysis.estimation.quantities import HOLDS, KEYS_BY_TOPIC, LASTS
 from analysis.estimation.quantity_names import name_of
 from analysis.estimation.talks_quantities import LISTED_QUANTITIES, TOPIC
 from analysis.estimation.vocabulary import Measure
-from analysis.opening import open_result
+from analysis.results.experiment_results import ExperimentResults
+from analysis.results.opening import open_result
+from analysis.results.result import Result
 from analysis.wording.labels import outcome_words
 from analysis.wording.phrases import capital
 from ceasefire.page.answer import answer_chart, answer_memo, answer_tables, answer_words

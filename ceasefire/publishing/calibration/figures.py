@@ -9,8 +9,8 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from scipy import stats
 
-from analysis.figures.colours import GREY, PURPLE, Colour
-from analysis.figures.frame import house_style, rendered
+from analysis.charts.colours import GREY, PURPLE, Colour
+from analysis.charts.frame import house_style, rendered
 from ceasefire.publishing.calibration.fit import Fit
 from environment.support.formatting import exact
 from experiments.uncertainty.priors import ParameterPrior, priors

@@ -28,7 +28,7 @@ from typing import Annotated, Any
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from analysis.formats.named_numbers import NamedEstimate, printed
+from analysis.wording.named_numbers import NamedEstimate, printed
 from ceasefire.publishing.paper.model_inputs import SOURCED, frameworks, parameters
 from ceasefire.publishing.paper.plan import read_source
 from ceasefire.publishing.paper.selections import look_up

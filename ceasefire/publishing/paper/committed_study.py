@@ -14,10 +14,8 @@ from typing import Any, NamedTuple, Self
 import numpy as np
 import pandas as pd
 
-from analysis.answers.exports.tidy import MAIN
 from analysis.answers.reproduction import Reproduction
-from analysis.answers.result import EstimateRow
-from analysis.closed_forms import ClosedForms
+from analysis.answers.tidy import MAIN
 from analysis.estimation.arms import YEAR, Arm
 from analysis.estimation.estimate_table import (
     ATTACKS,
@@ -32,11 +30,13 @@ from analysis.estimation.estimate_table import (
     PointArms,
 )
 from analysis.estimation.estimates import Estimate
+from analysis.estimation.point_columns import place_cells
 from analysis.estimation.quantities import HEADLINE, QUANTITIES, RELATIVE_QUANTITIES
 from analysis.estimation.quantity_text import describe_period
-from analysis.formats.point_columns import place_cells
-from analysis.formats.table_files import csv_text
-from analysis.results import Results
+from analysis.evidence.closed_forms import ClosedForms
+from analysis.results.result import EstimateRow
+from analysis.results.study_results import Results
+from analysis.wording.table_files import csv_text
 from ceasefire.publishing.paper.selections import EFFECT_COLUMNS, INCENTIVES, runs_of
 from environment.errors import BadInput, CeasefireError
 from environment.support.plain_values import plain

@@ -7,7 +7,7 @@ import tomllib
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from analysis.formats.named_numbers import NamedEstimate, number
+from analysis.wording.named_numbers import NamedEstimate, number
 from environment.engine.compiler.kernel import ROOT
 from environment.support.formatting import between, typeset
 

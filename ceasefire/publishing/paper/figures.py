@@ -11,11 +11,8 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from analysis.estimation.estimate_table import UKRAINE_ALONE
-from analysis.estimation.estimates import Estimate
-from analysis.estimation.quantities import HOLDS
-from analysis.figures.colours import BLACK, GREEN, GREY, PURPLE, Colour
-from analysis.figures.frame import (
+from analysis.charts.colours import BLACK, GREEN, GREY, PURPLE, Colour
+from analysis.charts.frame import (
     NOT_A_FORECAST,
     caption_below,
     headline,
@@ -24,8 +21,11 @@ from analysis.figures.frame import (
     label_ends,
     rendered,
 )
-from analysis.formats.table_files import cell
-from analysis.results import Results
+from analysis.estimation.estimate_table import UKRAINE_ALONE
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.point_columns import cell
+from analysis.estimation.quantities import HOLDS
+from analysis.results.study_results import Results
 from ceasefire.publishing.paper.plan import (
     PaperResults,
 )

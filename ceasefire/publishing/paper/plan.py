@@ -11,9 +11,9 @@ from typing import Annotated, Any
 
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
-from analysis.effects.deterrence import PARTS
+from analysis.estimation.effects.deterrence import PARTS
 from analysis.estimation.estimate_table import CHANGES
-from analysis.results import Results
+from analysis.results.study_results import Results
 from ceasefire.publishing.paper.selections import EFFECT_COLUMNS, SELECTIONS, look_up, open_study
 from ceasefire.publishing.paper.step_tables import computed_tables
 from environment.engine.sources import ROOT

@@ -10,18 +10,18 @@ from collections.abc import Iterable, Iterator
 
 import pandas as pd
 
-from analysis.answers.asking.question import Asked
-from analysis.answers.experiment_results import ExperimentResults
-from analysis.answers.quantity_results import QuantityResults
-from analysis.answers.result import Result
 from analysis.estimation.estimate_table import OWN
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference
 from analysis.estimation.event_counts import count
-from analysis.formats.named_numbers import NamedEstimate, name_of, number
-from analysis.formats.table_files import csv_text
-from analysis.opening import open_result
-from analysis.sensitivity.sampled_results import SampledResults
+from analysis.results.experiment_results import ExperimentResults
+from analysis.results.opening import open_result
+from analysis.results.quantity_results import QuantityResults
+from analysis.results.question import Asked
+from analysis.results.result import Result
+from analysis.results.sampled_results import SampledResults
+from analysis.wording.named_numbers import NamedEstimate, name_of, number
+from analysis.wording.table_files import csv_text
 from ceasefire.publishing.paper.directions import direction_estimates
 from ceasefire.publishing.paper.plan import PaperQuestion, PaperResults
 from ceasefire.publishing.paper.screening import screened_arms

@@ -7,7 +7,7 @@ from functools import singledispatch
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from analysis.effects.deterrence import PARTS
+from analysis.estimation.effects.deterrence import PARTS
 from analysis.estimation.estimate_table import (
     ATTACKS,
     CHANGES,
@@ -17,6 +17,7 @@ from analysis.estimation.estimate_table import (
     EstimateTable,
 )
 from analysis.estimation.estimates import Estimate
+from analysis.estimation.point_columns import cell
 from analysis.estimation.quantities import (
     BY_PREFERENCE,
     CHOICES,
@@ -32,8 +33,7 @@ from analysis.estimation.quantities import (
 )
 from analysis.estimation.quantities import QUANTITIES as CATALOGUE
 from analysis.estimation.quantity_types import Quantity
-from analysis.formats.table_files import cell
-from analysis.results import Results
+from analysis.results.study_results import Results
 from analysis.storage.results_folder import open_results, run_columns
 from analysis.wording.labels import describe_incentive
 from environment.errors import BadInput, nearest

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import product
 from typing import TYPE_CHECKING, NamedTuple
 
-from analysis.figures.colours import BLACK, GREY, Colour
-from analysis.formats.named_numbers import NamedEstimate, name_of, printed
+from analysis.charts.colours import BLACK, GREY, Colour
+from analysis.wording.named_numbers import NamedEstimate, name_of, printed
 from analysis.wording.setting_words import setting_label
 from ceasefire.publishing.paper.plan import VARIED_TERMS
 from environment.support.formatting import filled, typeset

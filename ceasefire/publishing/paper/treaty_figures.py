@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING, NamedTuple
 
 import numpy as np
 
-from analysis.figures.colours import BLACK, COMPROMISE, Colour
-from analysis.figures.frame import in_percent
-from analysis.formats.named_numbers import name_of, printed
+from analysis.charts.colours import BLACK, COMPROMISE, Colour
+from analysis.charts.frame import in_percent
 from analysis.talks.terms_chart import LEAST_LABELLED, NO_DEAL_COLOUR
+from analysis.wording.named_numbers import name_of, printed
 from ceasefire.publishing.paper.claims import as_markdown, judge, load_claims, sentence, studies_of
 from ceasefire.publishing.paper.figures import plain_files, titled_picture
 from ceasefire.publishing.paper.finding_tables import TEXTS

@@ -7,7 +7,7 @@ from functools import partial
 
 import pandas as pd
 
-from analysis.formats.named_numbers import NamedEstimate, name_of, number
+from analysis.wording.named_numbers import NamedEstimate, name_of, number
 from ceasefire.publishing.paper.plan import PaperResults
 
 MONTE_CARLO = ("monte_carlo_low_95", "monte_carlo_high_95")

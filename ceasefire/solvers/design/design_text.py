@@ -5,7 +5,7 @@ from __future__ import annotations
 import textwrap
 from collections.abc import Mapping, Sequence
 
-from analysis.formats.tables import text_table
+from analysis.wording.tables import text_table
 from ceasefire.solvers.design.improve import SingleChange
 from ceasefire.solvers.design.objectives import NAMES, Evaluation, format_objective, settings
 from ceasefire.solvers.design.pipeline import SearchResult

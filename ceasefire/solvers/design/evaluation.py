@@ -9,7 +9,7 @@ from typing import Any
 
 import numpy as np
 
-from analysis.effects.deterrence import DIRECT_WAR
+from analysis.estimation.effects.deterrence import DIRECT_WAR
 from ceasefire.solvers.design.objectives import Objectives
 from environment.errors import BadInput
 from environment.frameworks import framework as frameworks

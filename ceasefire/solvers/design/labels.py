@@ -9,7 +9,7 @@ import numpy as np
 from matplotlib.patheffects import withStroke
 from matplotlib.transforms import Bbox
 
-from analysis.figures.colours import GREY
+from analysis.charts.colours import GREY
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes

@@ -11,15 +11,15 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.answers.answer import Answer
-from analysis.answers.result import EstimateRow, Result
+from analysis.charts.axes import ChartAxes, axes_or_new
+from analysis.charts.colours import GREEN, GREY, Colour
 from analysis.estimation.estimates import Estimate
-from analysis.figures.axes import ChartAxes, axes_or_new
-from analysis.figures.colours import GREEN, GREY, Colour
-from analysis.formats.table_files import with_copies
+from analysis.results.result import EstimateRow, Result
 from analysis.wording.limits import scenario_warnings
 from analysis.wording.notes import in_brief
 from analysis.wording.rests_on import labelled
 from analysis.wording.setting_words import describe_setup
+from analysis.wording.table_files import with_copies
 from ceasefire.solvers.design import files
 from ceasefire.solvers.design.design_text import SHORT, as_text
 from ceasefire.solvers.design.evaluation import ExactEvaluation, SimulatedEvaluation
@@ -184,7 +184,7 @@ class DesignResult(Result):
         matplotlib.axes.Axes
             The axes with the plot.
         """
-        from analysis.figures.result_axes import finish
+        from analysis.charts.result_axes import finish
 
         search, axes = self.search, axes_or_new(ax)
         up, *others = search.question.names

@@ -13,8 +13,8 @@ from matplotlib.figure import Figure
 from matplotlib.patches import Patch
 from numpy.typing import NDArray
 
-from analysis.figures.colours import GREEN, GREY, PURPLE, Colour
-from analysis.figures.frame import house_style, rendered
+from analysis.charts.colours import GREEN, GREY, PURPLE, Colour
+from analysis.charts.frame import house_style, rendered
 from ceasefire.solvers.exact.policy_trace import BELOW, DISMISSED, OPEN, UNSEEN, VERIFIED, PolicyReader
 from ceasefire.solvers.exact.solution import Solution
 from environment.data import tables

@@ -11,11 +11,11 @@ from matplotlib.figure import Figure
 from matplotlib.text import Text
 
 from analysis.answers.cases import Cases
-from analysis.answers.exports.call import records_call
+from analysis.charts.axes import title_of
+from analysis.charts.case_chart import plot_cases
+from analysis.charts.case_rows import Case
 from analysis.estimation.estimates import Estimate
-from analysis.figures.axes import title_of
-from analysis.figures.case_chart import plot_cases
-from analysis.figures.case_rows import Case
+from analysis.results.exports.call import records_call
 from analysis.wording import phrases
 from environment.frameworks.framework import Framework
 from tests.support.invented_results import invented, ranking_of

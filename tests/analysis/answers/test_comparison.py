@@ -7,12 +7,12 @@ from dataclasses import replace
 import numpy as np
 import pytest
 
-from analysis.answers.changes import ChangeResults
 from analysis.answers.exhibit_table import REFERENCE, SAME, UNCLEAR
 from analysis.answers.patterns import Pattern
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.over_assumptions import OverAssumptions
 from analysis.estimation.vocabulary import vocabulary
+from analysis.results.changes import ChangeResults
 from tests.support.exhibits import NUMBER, number_in, statements
 from tests.support.invented_results import exact_sweep, invented
 from tests.support.toy_designs import toy_results, with_outcomes

@@ -6,10 +6,10 @@ import re
 import pytest
 
 from analysis.answers.asking.old_values import old_values
-from analysis.answers.changes import ChangeResults
 from analysis.answers.exhibit_notes import WIDENED
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.reported import Estimate
+from analysis.results.changes import ChangeResults
 from analysis.wording.rounding import change_digits
 from ceasefire.api.changes import changed_study
 from ceasefire.api.in_memory import results_in_memory

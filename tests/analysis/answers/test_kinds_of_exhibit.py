@@ -9,14 +9,14 @@ import pytest
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.asking.leading_effect import LeadingEffect
 from analysis.answers.asking.parts import _field_factor, _period_factor
-from analysis.answers.breakdown import Breakdown
 from analysis.answers.exhibit_table import REFERENCE, SAME, UNCLEAR
 from analysis.answers.patterns import Pattern
 from analysis.answers.why_exhibit import SwitchedEffects, effect_exhibit, label_of_switch
-from analysis.answers.why_results import WhyResults
 from analysis.documents.stored_answer.answer_table import answer_table
-from analysis.effects.mechanisms import attribute, mechanisms
-from tests.analysis.answers.test_range_results import small  # noqa: F401
+from analysis.estimation.effects.mechanisms import attribute, mechanisms
+from analysis.results.breakdown import Breakdown
+from analysis.results.why_results import WhyResults
+from tests.analysis.results.test_range_results import small  # noqa: F401
 from tests.analysis.talks.test_terms import CEDED, TRADED, ZONE, about_line
 from tests.support.exhibits import NUMBER, number_in, statements
 from tests.support.invented_results import invented, planted, with_target

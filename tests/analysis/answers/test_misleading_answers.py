@@ -6,10 +6,10 @@ import pytest
 from docx import Document
 
 import ceasefire
-from analysis.answers.changes import open_answer
 from analysis.answers.study_notes import early_period_notes
 from analysis.estimation.quantity_text import UNMEANT
-from analysis.results import WHAT_IF
+from analysis.results.changes import open_answer
+from analysis.results.study_results import WHAT_IF
 from tests.support.command_line import printed
 
 pytestmark = pytest.mark.usefixtures("unrendered")

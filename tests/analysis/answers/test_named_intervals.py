@@ -7,7 +7,7 @@ from matplotlib.text import Text
 
 from analysis.answers.exhibit_notes import WIDENED
 from analysis.documents.stored_answer.answer_table import answer_table
-from analysis.effects.mechanisms import NONE, attribute
+from analysis.estimation.effects.mechanisms import NONE, attribute
 from analysis.estimation.estimators import level
 from analysis.estimation.quantities import mean_per_run
 from analysis.estimation.vocabulary import Measure

@@ -4,7 +4,7 @@ import pytest
 
 from analysis.estimation.estimate_table import FIRST_CASE
 from analysis.estimation.reported import Estimate, FewRuns
-from analysis.results import Results
+from analysis.results.study_results import Results
 from analysis.talks.answer import setting_warnings
 from analysis.wording.phrases import few_runs
 from experiments.talks.setting import resolve_talks

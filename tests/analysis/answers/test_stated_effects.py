@@ -11,9 +11,9 @@ from matplotlib.figure import Figure
 
 import ceasefire
 from analysis.answers.exhibit_notes import SURVIVORS
+from analysis.charts.change_rows import ChangeRow, Forest
 from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import Verdict
-from analysis.figures.change_rows import ChangeRow, Forest
 from analysis.wording.notes import WHY_WITHHELD
 from tests.support.toy_designs import toy_results
 

@@ -5,10 +5,10 @@ import pytest
 from matplotlib.figure import Figure
 
 import ceasefire
-from analysis.answers.words.totals import format_rate, yearly_rate
+from analysis.answers.totals import format_rate, yearly_rate
 from analysis.documents.effect_sections import build_sections
 from analysis.estimation.quantities import QUANTITIES
-from analysis.results import Results
+from analysis.results.study_results import Results
 from analysis.wording.labels import TOTALS, total_warning
 from tests.support.invented_results import invented, with_target
 

@@ -15,7 +15,7 @@ from analysis.documents.briefing import result
 from analysis.documents.briefing.annexes import ANNEXES, annex_studies
 from analysis.documents.briefing.briefing_files import write_briefing
 from analysis.documents.briefing.cases import brief_study
-from analysis.formats.named_numbers import read_numbers
+from analysis.wording.named_numbers import read_numbers
 from ceasefire.api.briefings import brief
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.precomputed_briefings import simulate

@@ -9,8 +9,8 @@ import pytest
 import ceasefire
 from analysis.answers.answer import METHOD
 from analysis.answers.exhibit import Exhibit
-from analysis.answers.result import Result
 from analysis.documents.stored_answer.answer_files import answer_files
+from analysis.results.result import Result
 from analysis.wording.notes import ADVICE, Note, basis
 from ceasefire.page.answer import answer_words
 from tests.support.command_line import ROOT
@@ -80,7 +80,7 @@ class Invented(Result):
 @pytest.fixture(autouse=True)
 def _without_charts(monkeypatch):
     monkeypatch.setattr(
-        "analysis.answers.exports.word_document.WordDocument.add_chart", lambda *_, **__: None
+        "analysis.results.exports.word_document.WordDocument.add_chart", lambda *_, **__: None
     )
 
 

@@ -24,11 +24,11 @@ from analysis.documents.report.replay import replay_commands, sweep_again
 from analysis.documents.report.report_data import ReportContext, report_context
 from analysis.documents.report.report_files import write_report
 from analysis.documents.report.report_tables import columns_of, effect_tables, measured_table
-from analysis.formats.named_numbers import Selector, read_numbers, round_significant
-from analysis.formats.point_columns import joined
-from analysis.formats.tables import Table, text_table
-from analysis.results import Results
+from analysis.estimation.point_columns import joined
+from analysis.results.study_results import Results
 from analysis.storage.results_folder import open_unchecked
+from analysis.wording.named_numbers import Selector, read_numbers, round_significant
+from analysis.wording.tables import Table, text_table
 from ceasefire.publishing.trace import trace
 from environment.engine.compiler.kernel import ROOT
 from experiments.designs.study import load_study, override

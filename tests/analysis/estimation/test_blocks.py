@@ -10,30 +10,30 @@ import pandas as pd
 import pytest
 import statsmodels.api as sm
 
-from analysis.effects.contrasts import KINDS, contrasts
-from analysis.effects.deterrence import effect_rows
-from analysis.effects.front import pareto_front
-from analysis.effects.heterogeneity import effect_slopes, homogeneity_test, interactions
-from analysis.effects.panel import build_panel
-from analysis.effects.precision import precision_table
-from analysis.effects.reach import REACHED, TOO_FEW, reach_table, response_curves
+from analysis.charts.survival import draw_incidence, draw_survival
 from analysis.estimation.arms import Arm, blocks_of
+from analysis.estimation.effects.contrasts import KINDS, contrasts
+from analysis.estimation.effects.deterrence import effect_rows
+from analysis.estimation.effects.front import pareto_front
+from analysis.estimation.effects.heterogeneity import effect_slopes, homogeneity_test, interactions
+from analysis.estimation.effects.panel import build_panel
+from analysis.estimation.effects.precision import precision_table
+from analysis.estimation.effects.reach import REACHED, TOO_FEW, reach_table, response_curves
 from analysis.estimation.estimate_table import EstimateTable
 from analysis.estimation.estimates import FEWEST_BLOCKS, Paired, proportion, share_estimate
 from analysis.estimation.outcome_estimates import OutcomeEstimates
 from analysis.estimation.paired_runs import effect_on
 from analysis.estimation.quantities import QUANTITIES
 from analysis.estimation.quantity_estimates import estimate, estimate_change
-from analysis.figures.survival import draw_incidence, draw_survival
-from analysis.survival.curves import (
+from analysis.estimation.survival.curves import (
     CAUSES,
     incidence_by_arm,
     named_arms,
     survival_by_arm,
     survival_table,
 )
-from analysis.survival.hazards import hazard_ratios
-from analysis.survival.weibull import weibull_shape
+from analysis.estimation.survival.hazards import hazard_ratios
+from analysis.estimation.survival.weibull import weibull_shape
 from experiments.designs.design import FULL, OBSERVE_ONLY
 from experiments.uncertainty.parameter_sets import BLOCK
 

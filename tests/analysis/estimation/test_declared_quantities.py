@@ -12,7 +12,7 @@ from analysis.estimation.arms import Arm
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.quantities import QUANTITIES, RELATIVE_QUANTITIES, columns_needed
 from analysis.estimation.residuals import RESIDUAL_COLUMNS
-from analysis.results import Results
+from analysis.results.study_results import Results
 from analysis.storage.results_folder import tiers_of_partners
 from environment.errors import BadInput, CeasefireError
 from experiments.designs.study import parse_study

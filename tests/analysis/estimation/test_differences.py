@@ -6,9 +6,9 @@ import numpy as np
 import pytest
 from scipy import stats
 
-from analysis.effects.mechanisms import estimate_effect
 from analysis.estimation.arms import Arm
 from analysis.estimation.differences import absolute_difference
+from analysis.estimation.effects.mechanisms import estimate_effect
 from analysis.estimation.estimators import (
     difference,
     level,

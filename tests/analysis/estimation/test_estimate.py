@@ -1,7 +1,7 @@
 """`Estimate`, the one type of reported number, and the released types that it replaces."""
 
 from analysis.estimation.estimates import NOTHING, Estimate
-from analysis.formats.named_numbers import number, registry
+from analysis.wording.named_numbers import number, registry
 
 GAIN = Estimate(0.2, 0.1, 0.3, 0.05, p05=-0.1, p95=0.6, runs=400)
 ROW = {"estimate": 0.2, "p05": -0.1, "p95": 0.6, "mc_error": 0.05, "low": 0.1, "high": 0.3, "runs": 400}

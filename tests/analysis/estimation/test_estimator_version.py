@@ -11,23 +11,23 @@ import pandas as pd
 import pytest
 
 import ceasefire
-from analysis.answers.several_quantities import answer_about
-from analysis.effects.deterrence import PARTS, effect_rows
-from analysis.effects.reach import find_threshold
+from analysis.estimation.effects.deterrence import PARTS, effect_rows
+from analysis.estimation.effects.reach import find_threshold
 from analysis.estimation.estimate_table import FIRST_CASE, MONITORING_ONLY, OWN, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.vocabulary import Measure
 from analysis.evidence import patterns, signs
 from analysis.evidence.pattern_estimators import MEASURES
+from analysis.results.several_quantities import answer_about
+from analysis.results.talks.experiment import talks_experiment
+from analysis.results.talks.terms_results import TermsResults
+from analysis.results.uncertainty import Uncertainty
 from analysis.sensitivity.any_quantity import replicates
 from analysis.sensitivity.indices import sobol_indices
 from analysis.sensitivity.morris import elementary, screening
 from analysis.sensitivity.outputs import relative
-from analysis.sensitivity.uncertainty import Uncertainty
 from analysis.storage.replays import Replays
 from analysis.talks.agreement import talks_table
-from analysis.talks.experiment import talks_experiment
-from analysis.talks.terms_results import TermsResults
 from experiments.versioning.identity import ESTIMATOR
 from tests.support.fixed_runs import (
     RELIABILITIES,

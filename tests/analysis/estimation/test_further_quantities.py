@@ -12,7 +12,7 @@ from analysis.estimation.arms import Arm
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.estimators import level, split_gain
 from analysis.estimation.quantities import CHOICES, COURSES, OPTIONS, QUIET
-from analysis.results import Results
+from analysis.results.study_results import Results
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.studies import as_study
 from environment.model import CeasefireModel

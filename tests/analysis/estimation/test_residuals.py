@@ -11,9 +11,9 @@ import pandas as pd
 import pytest
 from scipy import special
 
-from analysis.effects.heterogeneity import homogeneity_test
-from analysis.effects.panel import Panel
 from analysis.estimation.arms import Arm as Completed
+from analysis.estimation.effects.heterogeneity import homogeneity_test
+from analysis.estimation.effects.panel import Panel
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference
 from analysis.estimation.paired_runs import effect_on

@@ -12,7 +12,7 @@ from analysis.estimation.chosen_quantity import chosen_quantity
 from analysis.estimation.estimators import level
 from analysis.estimation.quantity_names import NAMES
 from analysis.estimation.vocabulary import Measure, vocabulary
-from analysis.results import Results
+from analysis.results.study_results import Results
 from environment.errors import BadInput
 from environment.support.spellings import OWN_KEY
 from tests.support.command_line import ROOT

@@ -10,9 +10,9 @@ import pandas as pd
 import pytest
 
 from analysis.documents.printed_details import harm_tables
-from analysis.results import Results
-from analysis.sensitivity.sampled_results import SampledResults
-from analysis.sensitivity.uncertainty import Uncertainty
+from analysis.results.sampled_results import SampledResults
+from analysis.results.study_results import Results
+from analysis.results.uncertainty import Uncertainty
 from environment.errors import BadInput
 from experiments.designs import sampling
 from experiments.designs.study import load_study, override, parse_study

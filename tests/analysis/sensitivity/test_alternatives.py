@@ -8,8 +8,9 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.effects.panel import Panel
-from analysis.effects.robustness import (
+from analysis.estimation.effects.panel import Panel
+from analysis.results.study_results import Results
+from analysis.sensitivity.robustness import (
     NOTHING,
     OPEN,
     REVERSED,
@@ -19,7 +20,6 @@ from analysis.effects.robustness import (
     describe_findings,
     named_pair,
 )
-from analysis.results import Results
 from ceasefire.commands.sweep_results import alternatives_text
 from experiments.designs.design import build_design
 from experiments.designs.study import load_study

@@ -14,14 +14,14 @@ import pandas as pd
 import pytest
 
 from analysis.answers.patterns import Pattern
-from analysis.conclusions.sample import Concluded, _regions
 from analysis.documents.stored_answer.answer_files import store_answer
 from analysis.estimation.paired_runs import relative_fall
+from analysis.results.sample_analysis import Concluded, _regions
+from analysis.results.sampled_results import SampledResults
 from analysis.sensitivity.outputs import Outputs, outputs, relative
 from analysis.sensitivity.over_draws import spread
 from analysis.sensitivity.regions import chance_sentence, region, region_sentence, regions
 from analysis.sensitivity.reversals import Reversal, reversal_lines, reversals
-from analysis.sensitivity.sampled_results import SampledResults
 from analysis.storage.results_folder import open_unchecked
 from analysis.wording.setting_words import setting_name
 from ceasefire.commands.sweep_sampled import band_line, print_sampled

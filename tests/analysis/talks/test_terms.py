@@ -9,13 +9,13 @@ import pytest
 from matplotlib.figure import Figure
 
 from agents.talks.preferences import Preferences
-from analysis.answers.several_quantities import answer_about
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.talks_quantities import LISTED_QUANTITIES, talks_quantity
+from analysis.results.several_quantities import answer_about
+from analysis.results.talks.experiment import talks_experiment
+from analysis.results.talks.terms_results import TermsResults
 from analysis.talks.agreement import talks_table
 from analysis.talks.answer import WAIVER, assumption_notes
-from analysis.talks.experiment import talks_experiment
-from analysis.talks.terms_results import TermsResults
 from analysis.wording.setting_words import value_name
 from environment.talks.packages import issue_of, red_lines
 from experiments.designs.study import parse_study

@@ -10,7 +10,7 @@ from typing import Any
 import numpy as np
 import pytest
 
-from analysis.sensitivity.sampled_results import SampledResults
+from analysis.results.sampled_results import SampledResults
 from ceasefire.commands.sweep import sweep_command
 from environment.errors import BadInput
 from environment.parameters import level_names, schema

@@ -14,7 +14,7 @@ import numpy as np
 import pytest
 
 from agents.reasoning.reliability import expected_deliveries
-from analysis.closed_forms import closed_forms, reliability_threshold
+from analysis.evidence.closed_forms import closed_forms, reliability_threshold
 from environment import log
 from environment.data import tables
 from environment.errors import BadInput

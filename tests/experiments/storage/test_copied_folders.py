@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from analysis.results import Results
+from analysis.results.study_results import Results
 from analysis.storage.atomic_folder import refuse_others
 from analysis.storage.results_folder import open_results
 from environment.errors import BadInput, CeasefireError

@@ -15,7 +15,7 @@ from typing import Any
 
 import pytest
 
-from analysis.results import Results
+from analysis.results.study_results import Results
 from analysis.storage.results_folder import open_unchecked
 from analysis.storage.stopping_rule import PrecisionRule
 from ceasefire.commands.verify import DamagedResults, verify_command

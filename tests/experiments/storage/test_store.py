@@ -17,12 +17,12 @@ import pytest
 
 from analysis.documents.effect_sections import parts_section
 from analysis.documents.stored_answer.answer_files import store_answer
-from analysis.formats.named_numbers import Selector
-from analysis.formats.point_columns import varied, with_cells
-from analysis.results import Results
+from analysis.estimation.point_columns import varied, with_cells
+from analysis.results.study_results import Results
 from analysis.storage.results_folder import open_unchecked
 from analysis.storage.stopping_rule import PrecisionRule
 from analysis.storage.stored_tables import stored_runs
+from analysis.wording.named_numbers import Selector
 from environment.errors import BadInput, CeasefireError, FolderInUse, RunFailed
 from experiments.designs.study import NESTED, Study, parse_study
 from experiments.storage.checksums import read_ledger

@@ -1,1 +1,0 @@
-"""The charts that belong to one kind of answer. `analysis.figures` draws them."""

@@ -1,1 +1,0 @@
-"""An answer's numbers as tidy tables and rows, and its memo."""

@@ -1,1 +1,0 @@
-"""The tables of reports and papers, and the words in charts."""

@@ -1,0 +1,1 @@
+"""Draw estimates in a common style."""

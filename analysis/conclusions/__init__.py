@@ -1,1 +1,0 @@
-"""Complete a sweep of cease-fires: store its tables and figures beside its runs."""

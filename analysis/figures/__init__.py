@@ -1,1 +1,0 @@
-"""Plot results in a common style."""

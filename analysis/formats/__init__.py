@@ -1,1 +1,0 @@
-"""Write tables and named numbers as text, LaTeX, JSON and spreadsheets."""

@@ -1,0 +1,1 @@
+"""The classes that users hold, with their plots and exports."""

@@ -1,0 +1,103 @@
+"""The notes below the chart of one quantity, and in its caption."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+
+from analysis.answers.exhibit_notes import WIDENED, boxed_notes
+from analysis.charts.factor_chart import FactorChart
+from analysis.estimation.arms import YEAR
+from analysis.estimation.vocabulary import describe_horizon
+from analysis.results.plots.quantity_chart import ChartKind
+from analysis.results.quantity_subject import QuantitySubject
+from analysis.wording.assumptions import assuming_briefly
+from analysis.wording.notes import NO_FORECAST, WHY_WITHHELD
+from analysis.wording.phrases import OVER_SETS, capital, monte_carlo
+
+
+def notes_below_chart(subject: QuantitySubject, key_and_warnings: Sequence[str]) -> list[str]:
+    """Return the settings and definitions, followed by the `chart_notes`."""
+    return [
+        *assuming_briefly(subject.experiment.settings),
+        subject.measure.quantity.definition,
+        *subject.facts.unit_definitions,
+        *subject.facts.framework_definitions,
+        *key_and_warnings,
+    ]
+
+
+def shared_warnings(subject: QuantitySubject) -> list[str]:
+    """Return the notes that a chart shares with the exhibit, after any horizon that the quantity does not name."""
+    measure = subject.measure
+    notes = [*boxed_notes(subject.experiment, subject.factorial), NO_FORECAST]
+    if measure.is_survival or measure.horizons == {YEAR}:
+        return notes
+    extremes = sorted({min(measure.horizons), max(measure.horizons)})
+    return [f"The horizon is {' to '.join(describe_horizon([days]) for days in extremes)}.", *notes]
+
+
+def chart_notes(subject: QuantitySubject, chart: FactorChart, kind: ChartKind) -> list[str]:
+    """Return the key to the intervals, and any warnings. A usual chart has two or three lines of them."""
+    if kind == "heatmap":
+        return [_heat_map_key(subject, chart), runs_note(subject), *shared_warnings(subject)]
+    if chart.omits_intervals:
+        key = _example_interval(subject, chart)
+    else:
+        marks = "Shading" if chart.has_band else "Coloured bars"
+        key = interval_key(subject, chart, marks)
+    key_notes = [key]
+    has_levels_and_changes = bool(chart.changes) and len(subject.factors) == 1
+    if has_levels_and_changes:
+        key_notes += subject.words.rounding_notes(subject.factorial.listed)
+    return [*key_notes, runs_note(subject), *chart.notes(), *shared_warnings(subject)]
+
+
+def caption_notes(subject: QuantitySubject) -> list[str]:
+    """Return the notes for which a caption has room, but a chart has not."""
+    factorial = subject.factorial
+    notes: list[str] = []
+    if any(effect.change.comparisons > 1 for effect in factorial.in_own_units.listed):
+        notes.append(WIDENED)
+    if any(level.is_withheld for level in factorial.estimates.values()):
+        notes.append(WHY_WITHHELD)
+    return notes
+
+
+def interval_key(subject: QuantitySubject, chart: FactorChart, marks: str) -> str:
+    """Return what the `marks` of a chart's intervals, such as "Shading", mean."""
+    if chart.over_sets:
+        sets = "parameter sets and the given ranges" if subject.facts.ranges else "parameter sets"
+        return f"{marks}: {OVER_SETS}s over {sets}."
+    estimates = chart.estimates.values()
+    if all(math.isnan(estimate.low) for estimate in estimates):
+        return "There are too few runs for intervals."
+    return f"{marks}: {monte_carlo(*estimates)}s (simulation error only)."
+
+
+def _heat_map_key(subject: QuantitySubject, chart: FactorChart) -> str:
+    from analysis.charts.heat_map import has_numbers  # printing needs no Matplotlib
+
+    if has_numbers(chart):
+        return interval_key(subject, chart, "Small numbers")
+    return "The table has the intervals."
+
+
+def _example_interval(subject: QuantitySubject, chart: FactorChart) -> str:
+    """Return a sentence on the interval of the highest level at the end of the axis, for a chart without any."""
+    axis_index = chart.order[0]
+    estimates = chart.estimates
+    places_with_intervals = [place for place, estimate in estimates.items() if estimate.p05 < estimate.p95]
+    last_place = max(places_with_intervals, key=lambda place: (place[axis_index], estimates[place].value))
+    example = estimates[last_place]
+    value = subject.words.level(example.value)
+    low, high = subject.words.level(example.p05), subject.words.level(example.p95)
+    return f"Levels are uncertain: {value} could be {low} to {high} ({OVER_SETS} over parameter sets)."
+
+
+def runs_note(subject: QuantitySubject) -> str:
+    """Return a sentence on the cases and the number of runs, and on their basis unless they are calibrated."""
+    facts = subject.facts
+    basis = "" if facts.calibrated else facts.basis_words
+    parts = [part for part in (subject.scope, facts.size, basis) if part]
+    return f"{capital(', '.join(parts))}."

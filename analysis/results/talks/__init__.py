@@ -1,0 +1,1 @@
+"""The results of one negotiation, of one package of terms, and of sweeps of talks."""

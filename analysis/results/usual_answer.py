@@ -1,0 +1,127 @@
+"""The answer of a study that names no quantity: the general answer about survival, with a chart of its own."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.exhibit import Exhibit
+from analysis.answers.main_table import MainTable
+from analysis.answers.number_rows import NumberRow, level_rows
+from analysis.answers.other_outcomes import ATTACKS, KINDS, LESSER_VIOLATIONS, VIOLENCE
+from analysis.answers.ranking import COST, FIRST_POINT, WORTHWHILE, Ranking
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.quantities import QUANTITIES
+from analysis.estimation.verdicts import is_change
+from analysis.results.quantity_results import QuantityResults
+from analysis.results.range_results import main_ranking
+from analysis.wording.assumptions import assuming_briefly
+from analysis.wording.phrases import capital
+from environment.support.formatting import format_points
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+OVERLAP = "Bars can overlap despite a clear gain."
+
+
+class UsualAnswer:
+    """The exhibit of ``about("survival")``. Its numbers also have the columns of the main table."""
+
+    def __init__(self, experiment: Experiment, table: MainTable) -> None:
+        self._experiment = experiment
+        self._table = table
+        self.general = QuantityResults(experiment, "survival")
+        self._factors = experiment.layout.factors
+
+    def finding(self) -> str:
+        """Return the first line of the result, which is also the title of the chart."""
+        return self.general.finding()
+
+    def answer(self) -> Exhibit:
+        """Return the exhibit."""
+        return replace(self.general.exhibit_of_cases(), numbers=self._numbers)
+
+    def _numbers(self) -> Iterator[NumberRow]:
+        yield from self.general.numbers()
+        if len(self._factors) <= 1:
+            yield from table_numbers(self._table, self._experiment)
+
+    def plot(self, ax: Axes | None, finding: str) -> Axes:
+        """Plot survival against what was swept or, in a comparison, beside each framework's risk of direct war."""
+        from analysis.charts.case_chart import plot_cases  # printing needs no Matplotlib
+
+        if any(factor.key != "framework" for factor in self._factors):
+            axes: Axes = self.general.draw(ax, finding)
+            return axes
+        facts = self._table
+        estimates = facts.table
+        survival = estimates.row(estimates.survival, facts.named)
+        low, _ = facts.interval(survival)
+        has_bars = low >= 0  # false for NaN, which means that there is no interval
+        notes = [
+            *assuming_briefly(facts.settings),
+            *facts.framework_definitions,
+            facts.basis_note("Bars"),
+            OVERLAP if has_bars else "",
+            *self.general.caveats(),
+        ]
+        cases = [facts.case(line) for line in facts.lines]
+        return plot_cases(
+            ax,
+            cases,
+            finding=finding,
+            axis_label=facts.survival_axis,
+            notes=notes,
+            heads=[capital(facts.war_head)],
+        )
+
+
+class RankingAnswer(UsualAnswer):
+    """The usual answer with its cases in the order of their change in survival."""
+
+    def __init__(self, experiment: Experiment, ranking: Ranking) -> None:
+        super().__init__(experiment.ranked_by("survival"), ranking)
+        self._ranking = ranking
+
+    def answer(self) -> Exhibit:
+        """Return the exhibit, with a note on the cheapest of the worthwhile gains."""
+        return super().answer().with_notes([self._cheapest_note()])
+
+    def _cheapest_note(self) -> str:
+        ranking = self._ranking
+        if ranking.of_losses or not ranking.worthwhile:
+            return ""
+        cheapest, *dearer = ranking.worthwhile
+        names = [ranking.label(cheapest)]
+        small = QUANTITIES[COST].small_amount(ranking.table.get(COST, cheapest).value)
+        if dearer and not is_change(ranking.table.between(COST, dearer[0], cheapest), small):
+            names.append(ranking.label(dearer[0]))
+        cases = " or, at a cost that is not clearly higher, ".join(f"“{name}”" for name in names)
+        return f"Cheapest clear gain of at least {format_points(WORTHWHILE)} points: {cases}."
+
+    def _numbers(self) -> Iterator[NumberRow]:
+        ranking = self._ranking
+        experiment = Experiment.of(ranking)
+        survival = experiment.factorial("survival")
+        yield from level_rows(survival)
+        first, *others = survival.layout.cells
+        for place in others:
+            cell = survival.layout.cells[place]
+            change = survival.simultaneous([place], [first], len(others))
+            yield NumberRow.change(cell.columns, survival.measure, change, ranking.label(FIRST_POINT))
+        yield from table_numbers(ranking, experiment)
+        for name in (ATTACKS, LESSER_VIOLATIONS, VIOLENCE, *KINDS):
+            yield from level_rows(experiment.factorial(name))
+        yield from self.general.comparison.cases.numbers()
+
+
+def table_numbers(table: MainTable, experiment: Experiment) -> Iterator[NumberRow]:
+    """Yield the numbers in all columns of a main table, and those of any ranges."""
+    for column in table.columns:
+        baseline = column.baseline if column.baseline in (UKRAINE_ALONE, MONITORING_ONLY) else ""
+        yield from level_rows(experiment.factorial(column.quantity, baseline))
+    if ranking := main_ranking(table):
+        yield from ranking.numbers()

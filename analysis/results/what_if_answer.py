@@ -1,0 +1,200 @@
+"""The answer of a what-if: the general answer about survival, with its own numbers and chart."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from analysis.answers.asking.change_estimates import AFTER, BEFORE, DIFFERENCE, ChangeEstimates
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.exhibit import Exhibit
+from analysis.answers.number_rows import NumberRow, effect_rows, level_rows, ukraine_alone_rows
+from analysis.answers.other_outcomes import ATTACKS, LESSER_VIOLATIONS, VIOLENCE, WHOLE_RISK
+from analysis.answers.scheduled_days import scheduled_days
+from analysis.answers.study_facts import TableLine
+from analysis.answers.tidy import MAIN
+from analysis.answers.varied_assumptions import varied_rows, with_varied_assumptions
+from analysis.answers.without_effect import with_changes
+from analysis.charts.axes import is_divisible
+from analysis.charts.case_rows import Case
+from analysis.charts.change_rows import ChangeRow
+from analysis.estimation.effects.factorial import Factorial, Place
+from analysis.estimation.estimate_table import (
+    MONITORING_ONLY,
+    UKRAINE_ALONE,
+)
+from analysis.estimation.over_assumptions import OverAssumptions
+from analysis.estimation.reported import Estimate
+from analysis.estimation.verdicts import SMALL_SHARE, Verdict, verdict_of
+from analysis.results.plots.effect_numbers import EffectNumbers
+from analysis.results.quantity_results import QuantityResults
+from analysis.wording.assumptions import assuming_briefly
+from analysis.wording.phrases import capital, monte_carlo
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+SURVIVAL_CHANGE = "change in survival"
+RANGE_KEY = "the mean and 90% of the results"
+CURVE_NAMES = {BEFORE: "without the change", AFTER: "with the change"}
+"""What curves call the two stages. On an axis of time, "before" and "after" would seem to refer to days."""
+
+
+class WhatIfAnswer:
+    """The exhibit of ``about("survival")`` for a single change, with any runs under other assumptions."""
+
+    def __init__(
+        self, estimates: ChangeEstimates, experiment: Experiment, varied: OverAssumptions | None = None
+    ) -> None:
+        self._estimates = estimates
+        self._experiment = experiment
+        self._facts = estimates.facts
+        self._tables = {BEFORE: estimates.facts, AFTER: replace(estimates.facts, table=estimates.after)}
+        self.general = QuantityResults(experiment, "survival")
+        # The place of each design point after the change. The last factor is the stage, whose level 0 is "before".
+        self._places = {cell.point: place for place, cell in experiment.layout.cells.items() if place[-1] > 0}
+        self._varied = varied
+
+    def finding(self) -> str:
+        """Return the first line of the result, which is also the title of the chart."""
+        return self.general.finding()
+
+    def basis_note(self, marks: str = "Brackets") -> str:
+        """Return a note on the runs, and on what the `marks` of the intervals mean."""
+        return self._facts.basis_note(marks)
+
+    def answer(self) -> Exhibit:
+        """Return the effect of the change on survival."""
+        exhibit = self.general.exhibit_of_cases()
+        if self._varied:
+            exhibit = with_varied_assumptions(self.general.comparison, self._varied)
+        return replace(exhibit, numbers=self._numbers)
+
+    @property
+    def _interval_name(self) -> str:
+        """The name of the intervals of the differences, which are widened if there are several frameworks."""
+        return monte_carlo(*_changes_from_before(self.general.factorial).values())
+
+    def _label(self, point: int, stage: str) -> str:
+        if len(self._places) == 1:
+            return f"{stage} the change"
+        return f"{self._title(point)}, {stage}"
+
+    def _title(self, point: int) -> str:
+        return self._facts.title(TableLine(label="", point=point))
+
+    def _numbers(self) -> Iterator[NumberRow]:
+        """Yield the levels before and after the change, and their differences."""
+        names = [*MAIN, ATTACKS, LESSER_VIOLATIONS, VIOLENCE]
+        if self._facts.risk_period:
+            names.append(WHOLE_RISK)
+        for name in names:
+            factorial = self._experiment.factorial(name)
+            yield from level_rows(factorial)
+            changes = _changes_from_before(factorial)
+            for _, place in sorted(self._places.items()):
+                change = changes[place]
+                if name in MAIN or change.is_known:
+                    case = {**factorial.layout.cells[place].columns, "case": DIFFERENCE}
+                    yield NumberRow.change(case, factorial.measure, change, start=BEFORE)
+        survival = self.general.factorial
+        between_frameworks = [
+            effect for effect in survival.from_references() if effect.factor not in survival.compared_factors
+        ]
+        yield from effect_rows(survival, between_frameworks)
+        if len(self._places) == 2:  # add how the change moves the difference between the two frameworks
+            yield from self._estimates.numbers([self._experiment.condition])
+        yield from ukraine_alone_rows(survival)
+        if self._varied:
+            [place] = self._places.values()
+            case = {**survival.layout.cells[place].columns, "case": DIFFERENCE}
+            yield from varied_rows(self._varied, case, survival.measure.noun)
+        yield from self.general.comparison.cases.numbers()
+
+    @property
+    def _chart_notes(self) -> list[str]:
+        return [*self._facts.framework_definitions, *self.general.caveats()]
+
+    def plot(self, ax: Axes | None) -> Axes:
+        """Plot survival before and after the change, beside the risk of direct war and the difference."""
+        from analysis.charts.case_chart import plot_cases  # printing needs no Matplotlib
+        from analysis.charts.difference_panel import add_difference
+
+        cases = [self._case(point, stage) for point in self._places for stage in self._tables]
+        notes = [*assuming_briefly(self._experiment.settings), self.basis_note("Bars"), *self._chart_notes]
+        differences = self._differences()
+        ranges = []
+        if self._varied:
+            extent = Estimate(self._varied.effect.value, self._varied.effect.p05, self._varied.effect.p95)
+            numbers = self.general.comparison.numbers
+            entry = f"{numbers.signed(extent.value)} ({numbers.span(extent.low, extent.high)})"
+            ranges = [ChangeRow("under other assumptions", extent, entry, "", Verdict.CHANGE)]
+        has_panel = ax is None or is_divisible(ax)
+        if not has_panel:
+            lines = "; ".join(row.line("points") for row in differences)
+            notes.insert(0, f"{capital(lines)}. These are paired changes with {self._interval_name}s.")
+            notes[1:1] = [f"{capital(row.line('points'))}, {RANGE_KEY}." for row in ranges]
+        axes = plot_cases(
+            ax,
+            cases,
+            finding=self.finding(),
+            axis_label=self.general.factorial.measure.for_chart.noun,
+            notes=notes,
+            heads=[capital(self._facts.war_head)],
+        )
+        if has_panel:
+            key = [f"Upper line: {self._interval_name} (simulation error)", f"Lower line: {RANGE_KEY}"]
+            add_difference(axes, differences + ranges, key if ranges else [])
+        return axes
+
+    def _differences(self) -> list[ChangeRow]:
+        """Return the change in survival under each framework, as the table has it."""
+        factorial = self.general.factorial
+        changes = _changes_from_before(factorial)
+        numbers = EffectNumbers(factorial)
+        return [
+            ChangeRow(
+                case=SURVIVAL_CHANGE if len(self._places) == 1 else self._title(point),
+                change=changes[place],
+                entry=numbers.change_entry(changes[place]),
+                percentage="",
+                verdict=verdict_of(changes[place], SMALL_SHARE),
+            )
+            for point, place in self._places.items()
+        ]
+
+    def _case(self, point: int, stage: str) -> Case:
+        table = self._tables[stage]
+        baselines = {arm: table.survival_at(point, arm) for arm in (MONITORING_ONLY, UKRAINE_ALONE)}
+        case = table.case(TableLine(label="", point=point))
+        return replace(case, label=self._label(point, stage), baselines=baselines)
+
+    def plot_survival(self, ax: Axes | None, plain: bool = False) -> Axes:
+        """Plot survival over time under each framework, without and with the change."""
+        from analysis.results.plots.survival_chart import LabelledCurve, plot_curves
+
+        studies = {BEFORE: self._facts.study, AFTER: with_changes(self._facts.study, self._facts.changes[0])}
+        curves = []
+        for point in self._places:
+            for stage, table in self._tables.items():
+                label = CURVE_NAMES[stage]
+                if len(self._places) > 1:
+                    label = f"{self._title(point)}, {label}"
+                days = scheduled_days(studies[stage], point)
+                curves.append(
+                    LabelledCurve(table, TableLine(label, point), name=label, words=label, days=days)
+                )
+        notes = [
+            *assuming_briefly(self._experiment.settings),
+            self.basis_note(),
+            *self._facts.risk_notes,
+            *self._chart_notes,
+        ]
+        return plot_curves(ax, curves, "" if plain else self.finding(), notes)
+
+
+def _changes_from_before(factorial: Factorial) -> dict[Place, Estimate]:
+    """Return each place's paired difference from the same framework before the change."""
+    stage_factor = len(factorial.layout.factors) - 1
+    return factorial.changes(stage_factor, level=0)

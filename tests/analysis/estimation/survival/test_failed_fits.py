@@ -1,0 +1,87 @@
+"""A fit or a quantile that fails gives no number."""
+
+import math
+
+import numpy as np
+import pandas as pd
+import pytest
+from scipy import optimize
+
+from analysis.estimation.survival.curves import half_alive
+from analysis.estimation.survival.hazards import hazard_ratios
+from analysis.estimation.survival.weibull import weibull_shape
+
+HORIZON = 365.0
+
+
+def endings(days):
+    return np.where(days < HORIZON, "collapse", "survived")
+
+
+def two_arms(reference_days, other_days):
+    days = np.minimum([*reference_days, *other_days], HORIZON)
+    size = len(reference_days)
+    return pd.DataFrame(
+        {
+            "arm": np.repeat(["reference", "other"], size),
+            "replication": [*range(size)] * 2,
+            "ending": endings(days),
+            "days_survived": days,
+        }
+    )
+
+
+def few_days(random, size):
+    """Return the days of a few cease-fires, which may all end early, all last, or end on the same day."""
+    scale = 10 ** random.uniform(0.5, 3.5)
+    days = scale * random.weibull(10 ** random.uniform(-0.3, 1.5), size)
+    return np.minimum(np.ceil(days), HORIZON)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("arms", [["reference", "other"], ["other", "reference"]])
+def test_there_is_no_hazard_ratio_if_one_arm_has_ended_before_the_other_begins_to(arms):
+    runs = two_arms(range(10, 110, 10), [200, 300, *[HORIZON] * 8])
+    row = hazard_ratios(runs, arms).iloc[0]
+    assert row[["ratio", "low", "high", "p", "p_proportional"]].isna().all()
+
+
+@pytest.mark.slow
+@pytest.mark.filterwarnings("error")
+def test_a_hazard_ratio_from_a_few_runs_is_missing_or_one_that_they_can_support():
+    random = np.random.default_rng(1)
+    rows = []
+    for size in random.integers(2, 12, 120):
+        runs = two_arms(few_days(random, size), few_days(random, size))
+        rows.append(hazard_ratios(runs, ["reference", "other"]))
+    table = pd.concat(rows, ignore_index=True)
+    fitted = table[table["ratio"].notna() & (table["ended"] > 0)]
+    assert 20 < len(fitted) < len(table) - 20
+    assert fitted["ratio"].between(1e-3, 1e3).all()
+    assert not (table["high"] < 1.01 * table["low"]).any()
+    has_few_endings = fitted[["ended", "ended_reference"]].min(axis=1) < 5
+    assert fitted["low"][has_few_endings].isna().all() and fitted["low"][~has_few_endings].notna().any()
+    assert not np.isinf(table["high"]).any()
+
+
+@pytest.mark.slow
+def test_the_interval_of_a_median_contains_it_and_has_a_width():
+    random = np.random.default_rng(2)
+    with_interval = 0
+    for size in random.integers(1, 40, 200):
+        days = few_days(random, size)
+        median = half_alive(endings(days), days)
+        if not math.isnan(median.low):
+            with_interval += 1
+            assert 0 <= median.low <= min(median.value, HORIZON)
+            assert median.low < median.high >= median.value
+    assert with_interval > 150
+
+
+@pytest.mark.slow
+def test_a_weibull_fit_that_does_not_converge_has_no_shape(monkeypatch):
+    days = np.minimum(200 * np.random.default_rng(3).weibull(0.7, 50), HORIZON)
+    assert weibull_shape(endings(days), days).is_known
+    search = optimize.fmin
+    monkeypatch.setattr(optimize, "fmin", lambda *given, **options: search(*given, **options, maxiter=3))
+    assert not weibull_shape(endings(days), days).is_known
