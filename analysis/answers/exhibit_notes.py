@@ -16,7 +16,7 @@ from analysis.estimation.quantities import WAR
 from analysis.estimation.reported import FEWEST_RUNS_WITH_EVENTS, Estimate
 from analysis.estimation.verdicts import is_change
 from analysis.estimation.vocabulary import describe_horizon
-from analysis.wording.notes import ADVICE, Note, Rank, quantity_notes, unit_notes
+from analysis.wording.notes import ADVICE, WAR_YEAR, Note, Rank, quantity_notes, unit_notes
 from analysis.wording.phrases import capital, few_runs
 from analysis.wording.setting_words import (
     exact_value_note,
@@ -108,6 +108,7 @@ def answer_notes(experiment: Experiment, *factorials: Factorial) -> list[str]:
     notes += facts.notes_about(*(factorial.measure.quantity.key for factorial in factorials))
     notes += experiment.notes
     notes += [exact_value_note(key, values) for key, values in facts.placed_values.items()]
+    notes += [note.with_rank(Rank.CAVEAT) for note in facts.unit_definitions if note == WAR_YEAR]
     for factorial in factorials:
         quantity = factorial.measure.quantity
         caveats = [*unit_notes([quantity.unit]), *(facts.risk_notes if quantity.key == WAR else ())]

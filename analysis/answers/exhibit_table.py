@@ -116,7 +116,13 @@ class ExhibitTable:
         clear = [each.estimate for each in self._differences if each.is_change]
         from_zero = [(0.0, estimate.value) for estimate in clear]
         ends = [estimate.bounds(self.bracket is Bracket.RANGE) for estimate in clear]
-        return self.numbers.telling_apart([*from_zero, *ends])
+        numbers = self.numbers.telling_apart([*from_zero, *ends])
+        inner_ends = [min(abs(low), abs(high)) for low, high in ends] if self.bracket is Bracket.NOISE else []
+        if any(
+            numbers.number(end) == numbers.number(0) for end in inner_ends
+        ):  # it would seem to include zero
+            return numbers._replace(digits=numbers.digits + 1)
+        return numbers
 
     @property
     def heads(self) -> list[str]:

@@ -131,6 +131,7 @@ class OtherOutcomes:
         self._applies = has_other_outcomes(experiment) and not all(each.selection.arm for each in asked)
         self._asked_levels = [each for each in asked if not (each.selection.baseline or each.selection.arm)]
         self._asked_keys = {each.quantity.key for each in self._asked_levels}
+        self._compared_keys = {each.quantity.key for each in asked if each.selection.baseline}
         if self._asked_keys.intersection(RISKS):
             self._asked_keys.update(RISKS)
 
@@ -212,6 +213,10 @@ class OtherOutcomes:
 
     def _adds_something(self, name: str, movement: Movement) -> bool:
         """Return whether a movement is more than a further gain that a column shows, or an echo of major attacks."""
+        if (
+            movement.measure.quantity.key in self._compared_keys
+        ):  # the result has its difference from a baseline
+            return False
         if name in (SURVIVAL, self._risk, ATTACKS):
             is_plain_gain = movement.is_better and not self._is_asked_worse(movement.pair)
             return not (is_plain_gain and name in self._column_names)

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import product
 from statistics import NormalDist
 
@@ -22,7 +22,7 @@ QUANTITIES = {  # the words and keys of each quantity; the first that matches co
     "no_agreement": "no_agreement|no deal",
     "accepts_russia_with_response": "accepts_russia|russia accepts",
     "accepts_ukraine_with_response": "accepts_ukraine|ukraine accepts",
-    "agreed": r"^agreed|that agree|an agreement|chance of a deal|due to guarantees",
+    "agreed": r"^agreed|that agree|an agreement|chance of a deal|any deal|due to guarantees",
     "talks_days": "talks_days|length of the talks",
     "war_risk": "direct war|war_risk",
     "major_attacks": "major.attacks",
@@ -222,7 +222,7 @@ class Explanation(Kind):
     def number(self, case, heading, start=""):
         if "removed" in heading:
             return Number.over_luck(1 - self._fall(case) / self._fall("none"), "%")
-        if "change" in heading.lower():
+        if re.search("change|difference", heading.lower()):
             return super().number(f"{case} after", "relative change", "before")
         return super().number(f"{case} {heading}", heading)
 
@@ -238,6 +238,39 @@ class Ranking(Kind):
 
     def required(self):
         return {(self.quantities[0], case) for case in self.strengths()[1:]}
+
+
+@dataclass(frozen=True)
+class Threshold(Kind):
+    """A search, whose table has a row with the settings `at_threshold`. A target is exact, so it adds no error."""
+
+    at_threshold: dict = field(default_factory=dict)
+
+    def strengths(self, *labels):
+        if labels and "(threshold)" in labels[0]:
+            return [strength(**self.at_threshold)]
+        return super().strengths(*labels)
+
+    def _minus_reference(self, quantity, case, start):
+        difference = super()._minus_reference(quantity, case, start)
+        if "(threshold)" not in start:
+            return difference
+        return replace(difference, deviation=self.number(case, quantity).deviation)
+
+
+class Terms(Kind):
+    """The terms of talks, whose exhibit counts the talks with a deal instead of those without."""
+
+    def required(self):
+        return {identity for identity in super().required() if identity[0] != "no_agreement"}
+
+    def number(self, case, heading, start=""):
+        is_other_issue = "a deal with" in heading and quantity_in(heading) == "agreed"
+        if is_other_issue and not matching(
+            self.others, heading
+        ):  # the invented talks never choose these options
+            return Number(0, "percentage points" if "change" in heading else "%")
+        return super().number(case, heading, start)
 
 
 class Ranges(Kind):
@@ -302,7 +335,8 @@ class Hypercube(Sample):
             return Number(level(quantity, baselines[0]), UNITS[quantity])
         mean = level(quantity, self.points()["strength"].mean())
         if quantity == "violence":
-            return Number(1 - mean / level(quantity, 0), "share", None, ("all points",))
+            unit = "%" if "interval" in heading else "share"  # only the exhibit has per cent
+            return Number(1 - mean / level(quantity, 0), unit, None, ("all points",))
         return Number(mean, UNITS[quantity], None, ("all points",))
 
 

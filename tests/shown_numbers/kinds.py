@@ -13,6 +13,8 @@ from tests.shown_numbers.by_hand import (
     Ranges,
     Ranking,
     Sobol,
+    Terms,
+    Threshold,
 )
 from tests.shown_numbers.invented_runs import strength
 
@@ -46,6 +48,7 @@ DELAYS = {r"\b6\b": {"arrival_hours": 12}, r"\b60\b": {"arrival_hours": 66}}
 HOURS = {"36": {}, "72": {"arrival_hours": 72}}
 SHARED_TALKS = {  # 9 of the 20 lucks agree in both cases; 4 of these change the army, and one more the line
     "800,000.*in the talks": Number(4 / 9, "percentage points"),
+    "600,000.*in the talks": Number(-4 / 9, "percentage points"),
     "on other terms": Number(100, "number"),
     "^talks that agree in both cases": Number(180, "number"),
 }
@@ -111,8 +114,8 @@ KINDS = {
         (shares(0.2, 0.9), HOURS),
         quantities=("cost",),
         about="major_attacks",
-        comparisons=2,
-        stated=(630, 1365),
+        comparisons=3,  # two on average, and four by case
+        stated=(588, 1323),
         units=400,
     ),
     "difference from a baseline": Kind(
@@ -138,21 +141,23 @@ KINDS = {
         comparisons=2,
         stated=(58.135, 71.2),
     ),
-    "threshold": Kind(
+    "threshold": Threshold(
         sweep(parameters=THREE, target={"quantity": "major_attacks", "at_most": 4.515}),
         "ThresholdAnswer",
         (RELIABILITY,),
         quantities=("major_attacks",),
         about="",
-        stated=(70, 6.69, 3.645, 4.565),
+        stated=(70, 4.515),
+        at_threshold={"reliability": 0.7},
         others={"^threshold": Number(0.7, "%"), "^target": Number(4.515, "per year")},
     ),
-    "threshold with a rival": Kind(
+    "threshold with a rival": Threshold(
         sweep(parameters=THREE, framework="snapback", target={"matches": "plan"}),
         "ThresholdAnswer",
         (shares(0.2, 0.6, 0.9, framework="snapback") | {"plan|multi-tier": {}},),
         comparisons=6,
-        stated=(68.333, 48.42, 62.49, 58.135),
+        stated=(68.333, 58.135),
+        at_threshold={"reliability": 0.41 * 5 / 3, "framework": "snapback"},
         others={
             "^threshold": Number(0.41 * 5 / 3, "%"),
             "^target": Number(0.58135, "%", identity=("survival", strength())),
@@ -196,7 +201,7 @@ KINDS = {
         stated=(45, 75),
         units=400,
     ),
-    "terms of talks": Kind(
+    "terms of talks": Terms(
         partial(ceasefire.sweep, {"talks.pressure": [0.2, 0.8]}, quantity="agreed_line"),
         "TalksResults",
         (PRESSURES,),
@@ -213,7 +218,7 @@ KINDS = {
         (SWITCHES, SIDES),
         quantities=("major_attacks",),
         about="",
-        stated=(45.52, 32.63, 8.245, 2.49, 5.395),
+        stated=(-45.52, 32.63, -8.245, 2.49, 5.395),
     ),
 }
 WHY_REOPENED = Kind(None, "QuantityResults", (SWITCHES, SIDES), quantities=("major_attacks",), comparisons=15)

@@ -18,8 +18,9 @@ CELL = re.compile(
     rf"(?:(.*): )?({NUMBER})(%| points)?\*?(?: ([(\[])({NUMBER})(?: to|,) ({NUMBER})[)\]])?\*?"
     r"(?:, unclear|, about the same)?"
 )
+LABEL = re.compile("(Result|Warning|Also|Rests on|Given|Note|Source)  ")
 SPAN = re.compile(rf"({NUMBER}) to ({NUMBER})")
-CASE_HEADS = ("case", "comparison", "quantity", "key", "partners' reliability")
+CASE_HEADS = ("case", "comparison", "quantity", "key", "partners' reliability", "mediator's pressure")
 MINUS_REFERENCE = "minus the reference"
 SHARE = "a share of 1"
 
@@ -142,21 +143,25 @@ def in_table(table, notes):
         case = " ".join([end, *labels.values()]).strip()
         for head, text in zip(heads[first:], row[first:], strict=True):
             span = SPAN.fullmatch(text)
-            if span and head == "before and after":
+            if span and head.endswith("before and after"):
                 yield from (Shown(case, "before", span[1]), Shown(case, "after", span[2]))
             elif span and head == "5th to 95th percentile":
                 yield Shown(case, "", None, {90: span.groups()})
             else:
                 column = head.partition(": ")[2]
-                if head.startswith("difference") and reference and text != "reference":
+                is_difference = head.startswith("difference") and head != heads[first]
+                if is_difference:
                     head = f"{heads[first]} {MINUS_REFERENCE} {head.partition('(')[2]}"
                 heading = f"{repeated['quantity']} {head}".strip()
-                yield from in_cell(f"{case} {column}".strip(), heading, text, notes, start or reference)
+                old = start or (reference if is_difference else "")
+                yield from in_cell(f"{case} {column}".strip(), heading, text, notes, old)
 
 
 def printed_tables(text):
     """Return the tables of a printed answer as lists of the cells in each line. Lines may continue a cell."""
-    blocks = [block for block in text.split("\n\n") if re.search(r"\S  +\S", block)]
+    blocks = [
+        block for block in text.split("\n\n") if re.search(r"\S  +\S", block) and not LABEL.match(block)
+    ]
     return [[re.split(" {2,}", line.strip()) for line in block.splitlines()] for block in blocks]
 
 

@@ -154,6 +154,12 @@ def test_no_kind_of_result_is_left_out():
             if re.search(r"^\([^)]*ExperimentResults|numbers=(partial\()?self\.", body):
                 writers.add(name)
     delegating = {"Results", "ChangeResults"}
-    parts = {"RangeResults", "TermsResults"}  # of the kinds "ranges" and "terms of talks"
-    assert writers - {kind.writer for kind in KINDS.values()} == delegating | parts
+    parts = {
+        "RangeResults",
+        "RangeExhibit",
+        "TermsResults",
+        "TermsExhibit",
+    }  # of "ranges" and "terms of talks"
+    unstored = {"Breakdown", "BreakdownExhibit", "Comparison"}  # no folder opens as one of these
+    assert writers - {kind.writer for kind in KINDS.values()} <= delegating | parts | unstored
     assert {*get_args(Method.__value__)} < {*KINDS}

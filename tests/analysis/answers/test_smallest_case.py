@@ -37,8 +37,7 @@ def test_a_ranking_states_the_runs_of_its_smallest_case():
 
 def test_a_threshold_states_the_runs_of_its_smallest_case():
     results = shortened(exact_sweep(0.2, 0.5, 0.8, runs=200), point=1, runs=120)
-    notes = with_target(results, survival=0.6).answer().notes
-    assert any("Monte Carlo intervals (120 runs" in note for note in notes)
+    assert "(120 to 200 runs" in with_target(results, survival=0.6).answer().source
 
 
 def test_advice_starts_from_the_runs_of_the_smallest_case():

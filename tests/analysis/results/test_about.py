@@ -125,7 +125,7 @@ def test_an_own_outcome_may_be_negative_and_exist_only_after_a_change():
     before, after = toy_results(design, lambda _: 20), toy_results(design, lambda _: -30, own=["mood"])
     about = ChangeResults(before, after.table, [{"reliability": 0.9}]).about("mood")
     assert about.tidy()["estimate"].tolist() == pytest.approx([np.nan, -30], abs=1, nan_ok=True)
-    assert about.main_effects().empty and re.search(r"is -(29\.\d|30)", about.answer().results[0])
+    assert about.main_effects().empty and re.search(r"to -(29\.\d|30)", about.answer().results[0])
 
 
 @pytest.mark.parametrize(("name", "is_sum"), [("coalition_aid", True), ("usa_aid", False)])
