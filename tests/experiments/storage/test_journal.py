@@ -116,7 +116,7 @@ def test_ceasefires_without_a_response_are_simulated_once_for_all_reliabilities(
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("name", "file", "code", "again"),
-    [("term", "", 0, False), ("term", "", -9, True), ("term", "", 1, True),
+    [("reliability", "", 0, False), ("reliability", "", -9, True), ("reliability", "", 1, True),
      ("signs", "signs.csv", 1, False), ("signs", "signs.csv", 143, True)],
 )  # fmt: skip
 def test_a_step_that_was_stopped_between_its_files_is_done_again(
