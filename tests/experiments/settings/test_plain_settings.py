@@ -57,7 +57,7 @@ def test_a_change_and_a_case_of_a_briefing_replace_the_setting_under_its_other_n
         changed, _ = changed_study(comparison((), before), change, False)
         assert scenario_at(changed, 0).values[EXTRA_DELAY] == 36
     briefing = brief_study("multi-tier", {"arrival_hours": 30}, 8, 1)
-    assert {scenario_at(briefing, k).values[EXTRA_DELAY] for k in range(briefing.size())} == {24, 36}
+    assert {scenario_at(briefing, k).values[EXTRA_DELAY] for k in range(briefing.size())} == {24, 66}
 
 
 def test_the_exact_solver_refuses_another_arrival_time():
