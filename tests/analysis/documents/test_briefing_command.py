@@ -7,8 +7,10 @@ import html
 import json
 import re
 import tarfile
+from dataclasses import replace
 from pathlib import Path
 
+import pandas as pd
 import pytest
 
 from analysis.documents.briefing import result
@@ -166,6 +168,13 @@ def test_a_briefing_of_model_version_7_opens_with_its_numbers(tmp_path):
     assert traced.output.endswith(": equal\n"), traced.output
     skewed = ceasefire("trace", "brief-ukraine-acts.intensity.hardly.as-agreed", "--report", str(folder))
     assert skewed.exit_code == 0 and "equal, apart from the interval" in skewed.output
+
+    # That release gave the risk of war per year to the horizon, and not in force. Only the plan has such a risk.
+    plan_runs = pd.read_parquet(folder / "runs").query("case == 'the agreed plan'")
+    for incentive, arm in (("marginally", "full"), ("strongly", "full-strongly")):
+        name = f"brief-ukraine-acts.change-war.{incentive}.the-agreed-plan"
+        years_in_force = plan_runs.loc[plan_runs["arm"] == arm, "days_survived"].mean() / 365
+        before[name] = replace(before[name], value=before[name].value / years_in_force)
 
     written = write_briefing(folder, {})
     for name, old in before.items():
