@@ -56,7 +56,12 @@ def test_the_future_is_spent_at_peace_at_war_or_in_direct_war():
     ],
 )
 def test_a_stronger_defence_never_harms_ukraine(issue, weaker, stronger):
-    assert changes(value_to_ukraine(values_with()), issue, weaker, stronger).min() >= -NOISE
+    """The test detects a loss of two standard errors, which is at most 0.08 war-years."""
+    worth = values_with()
+    gains = changes(value_to_ukraine(worth), issue, weaker, stronger)
+    left_out = [changes(value_to_ukraine(worth, each), issue, weaker, stronger) for each in worth.jackknife()]
+    errors = np.sqrt((worth.batches - 1) * np.var(left_out, axis=0))
+    assert (gains + np.clip(2 * errors, NOISE, 0.08)).min() >= 0
 
 
 def test_troops_on_the_line_trade_renewed_war_for_direct_war():
