@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import random
+from statistics import fmean
 
 import pytest
 
@@ -16,13 +17,13 @@ from ceasefire.game.exercise.comparisons import LASTS, replayed_orders
 from ceasefire.game.exercise.facts import Facts, Figure, Play, draft_digits
 from ceasefire.game.exercise.parts import Exercise
 from ceasefire.game.exercise.story import order_caveat
-from ceasefire.game.guarantees import DRAFTS, Draft
+from ceasefire.game.guarantees import DRAFT_ISSUES, DRAFTS, Draft
 from ceasefire.game.order_effects import CEASEFIRES, seeks_decisive
 from ceasefire.game.treaties import RESPONSES, TREATIES, measures
 from experiments.versioning.identity import SEMANTICS
 
 STALE = "stale: run `python -m ceasefire.game.exercise.precomputed`"
-RELEASED_SEEDS = [8, 21, 7, 78, 27, 161, 64, 139]
+RELEASED_SEEDS = [8, 21, 7, 78, 27, 161, 64, 139, 235]
 MIDDLE = ("zone", "rear", "800", "phased", "support")
 
 
@@ -51,7 +52,7 @@ def test_the_stored_stakes_allow_the_deals_that_the_manual_describes(stored):
     default, *others = map(len, zones)
     assert zones == [stored.facts.signable(seed, False) for seed in precomputed.stakes()]
     assert seeds.suits_new_player(stored.facts, precomputed.stakes()[0])
-    assert 3 <= default <= 9 and (min(others), max(others)) == (2, 18)
+    assert 3 <= default <= 9 and (min(others), max(others)) == (2, 13)
     assert sum(all(draft.guarantee != "force" for draft in zone) for zone in zones) == 2
     assert not any(seeds.MIDDLE in zone for zone in zones)
 
@@ -63,12 +64,17 @@ def test_a_new_player_cannot_sign_the_draft_of_all_middle_options(stored):
 
 
 @pytest.mark.slow
-def test_following_the_hints_usually_signs_the_default_seed_and_seldom_seed_139(stored):
+def test_following_the_hints_usually_signs_the_default_seed(stored):
     default = precomputed.stakes()[0]
     assert seeds.deal_chance(stored.facts, default) >= 0.6
     assert seeds.deal_chance(stored.facts, default, [seeds.MIDDLE]) >= 0.6
-    assert seeds.has_good_drafts(stored.facts.signable(139, False))
-    assert not seeds.suits_new_player(stored.facts, 139)
+
+
+@pytest.mark.slow
+def test_good_drafts_do_not_suit_a_new_player_if_the_hints_seldom_lead_to_them():
+    facts = Facts({}, model_version=13)
+    assert seeds.has_good_drafts(facts.signable(139, False))
+    assert not seeds.suits_new_player(facts, 139)
 
 
 @pytest.mark.slow
@@ -250,6 +256,26 @@ def test_only_the_odd_tables_of_a_class_can_agree_on_force_and_half_have_a_decis
         guarantees = {draft.guarantee for draft in stored.facts.signable(seed, False)}
         assert guarantees and ("force" in guarantees) == (table % 2 == 1)
     assert sum(seeks_decisive(seed, table) for table, seed in by_table.items()) == 3
+
+
+def test_the_stored_numbers_support_the_answer_key(stored):
+    def mean_survival(issue, option):
+        drafts = [draft for draft in DRAFTS if draft.terms[issue] == option]
+        return fmean(stored.facts.measures(draft.regime)["survival"].value for draft in drafts)
+
+    means = {
+        key: {term.name: mean_survival(key, term.name) for term in issue.options}
+        for key, issue in DRAFT_ISSUES.items()
+    }
+    gaps = {key: max(each.values()) - min(each.values()) for key, each in means.items()}
+    assert max(gaps, key=gaps.get) == "guarantee"
+    for key, best in {
+        "guarantee": "force",
+        "sanctions": "phased",
+        "line": "current",
+        "army": "uncapped",
+    }.items():
+        assert max(means[key], key=means[key].get) == best
 
 
 def test_saved_talks_keep_their_cease_fire():

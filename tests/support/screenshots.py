@@ -14,7 +14,7 @@ from tests.support.browsers import PATIENCE, hosted, launched, open_page, visit
 from tests.support.page_server import ROOT, running
 
 FOLDER = ROOT / "docs" / "page"
-SEED, DRAFT = 235, "10101"  # a first draft in the exercise to which all three parties object
+SEED, DRAFT = 1181, "10101"  # a first draft in the exercise to which all three parties object
 COLOURS = 256
 
 
