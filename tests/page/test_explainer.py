@@ -10,7 +10,7 @@ import pytest
 
 from analysis.estimation.estimates import Estimate
 from ceasefire.page.article import explainer, labels
-from ceasefire.page.article.findings import findings
+from ceasefire.page.article.findings import CommittedTable, findings
 from ceasefire.page.article.first_section import DAYS, USUAL, YEAR
 from ceasefire.page.article.sweeps import assumptions, deterrence_curves, reliability_curve
 from ceasefire.page.document import ESTIMATES, served_page, stored
@@ -59,6 +59,15 @@ def test_the_committed_estimates_support_the_articles_words(answers):
     assert better.high < 0 < absent.low
     arming = found["arming"]
     assert arming["below"] < arming["above"] and arming["alone"].high < arming["plan"].low
+
+
+def test_nearly_all_the_gain_from_troops_in_place_assumes_that_a_new_war_would_hit_them():
+    treaty = CommittedTable(ESTIMATES / "treaty.csv")
+    hit, spared = (
+        treaty.estimate("holds", is_versus=True, case=case, minus_point="0")
+        for case in ("line-in-place", "line-in-place-only")
+    )
+    assert 0 < spared.high < hit.low / 5
 
 
 def test_varied_assumptions_lower_the_average_gain_and_raise_the_risk(answers):
