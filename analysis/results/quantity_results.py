@@ -75,7 +75,8 @@ class QuantityResults(Result):
     def answer(self) -> Exhibit:
         """Return the exhibit of the quantity or, if nothing else varies, of the user's ranges."""
         if ranking := self._subject.ranges_alone:
-            return replace(ranking.answer().with_notes(self.caveats()), numbers=self.numbers)
+            on_response = " ".join([self.comparison.finding, *self.comparison.others.lines()])
+            return replace(ranking.answer().with_notes([on_response, *self.caveats()]), numbers=self.numbers)
         return self.exhibit_of_cases()
 
     def exhibit_of_cases(self) -> Exhibit:
