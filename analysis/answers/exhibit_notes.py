@@ -25,7 +25,8 @@ from analysis.wording.setting_words import (
     value_name,
     without_folder,
 )
-from environment.support.formatting import counted
+from environment.support.formatting import counted, listed
+from experiments.designs.study import Study
 from experiments.designs.study_model import HEADLINE_RUNS
 from experiments.settings.keys import DAYS, TALKS_DAYS
 
@@ -95,7 +96,18 @@ def given_lines(experiment: Experiment) -> list[str]:
             line = f"{facts.with_actors(setting_label(key))}: {value_name(key, value)}"
             place = place_words(key, value) if facts.compared({key: value}) and value else ""
             lines.append(f"{line} ({place})" if place else line)
-    return [*lines, *experiment.given]
+    return [*lines, *_sampled_lines(facts.sampled), *experiment.given]
+
+
+def _sampled_lines(study: Study | None) -> list[str]:
+    """Return a line on the range or the choices of each setting that a study samples."""
+    lines = []
+    for key, span in study.sample.keys.items() if study and study.sample else ():
+        values = [place_words(key, value) or value_name(key, value) for value in span]
+        is_range = not any(isinstance(value, str | bool) for value in span)
+        sampled = f"from {values[0]} to {values[-1]}" if is_range else f"among {listed(values)}"
+        lines.append(f"{setting_label(key)}: sampled {sampled}")
+    return lines
 
 
 def answer_notes(experiment: Experiment, *factorials: Factorial) -> list[str]:

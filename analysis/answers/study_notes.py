@@ -25,6 +25,7 @@ from analysis.wording.labels import (
 from analysis.wording.limits import failure_notes
 from analysis.wording.notes import (
     ADJUSTED,
+    ADVICE,
     GOOD_FAITH,
     NO_FORECAST,
     PER_YEAR_IN_FORCE,
@@ -48,6 +49,7 @@ from experiments.designs.study_model import HEADLINE_RUNS
 from experiments.settings.labels import label_of
 from experiments.settings.plain_names import expanded, without_calibrated
 from experiments.settings.ranges import ends_of
+from experiments.storage.explanation import is_explanation
 from experiments.uncertainty.parameter_sets import COLUMN, KEEP_OTHERS
 
 
@@ -129,6 +131,8 @@ class StudyNotes(StudyFacts):
         The rank of a note says under which label an exhibit has its brief form.
         """
         own_note = self.study.answer.note if self.study.answer else ""
+        if is_explanation(self.study):  # its note has the command that repeats it
+            own_note = Note(own_note, topic=ADVICE)
         assumed = [_as_basis(note) for note in self.assumptions if note != NO_FORECAST]
         on_quantities = [note for key in quantities for note in self.notes_on_quantity(key)]
         return ranked([own_note, *self.caveats, *self.limit_notes, *on_quantities, *assumed])
@@ -138,14 +142,14 @@ class StudyNotes(StudyFacts):
         """The notes on failed runs, on the scenarios and on the frameworks, which every answer and chart repeats."""
         return [
             *failure_notes(self.failed),
-            *study_warnings(self.study, *self.changes),
+            *study_warnings(self.sampled or self.study, *self.changes),
             *self.study.caveats(),
         ]
 
     @cached_property
     def limit_notes(self) -> list[str]:
         """The notes on settings that have no effect or rest on an assumption, and on a period without renunciations."""
-        assumed = study_assumptions(self.study, self._change)
+        assumed = study_assumptions(self.sampled or self.study, self._change)
         return [*study_notes(self.study, self._change), *assumed, *self._early_period_notes()]
 
     def _early_period_notes(self) -> list[str]:

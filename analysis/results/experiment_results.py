@@ -346,9 +346,8 @@ class ExperimentResults(Result):
         advice = REPEAT_WHY
         if self.study.answer and self.study.answer.note:
             advice = self.study.answer.note
-        caveats = [note for note in answer.caveats if note != advice]
         warnings = [*BEHIND_AN_EXPLANATION, *answer.warnings]
-        return replace(answer, results=[], warnings=warnings, caveats=caveats, advice=[advice], to_explain="")
+        return replace(answer, results=[], warnings=warnings, advice=[advice], to_explain="")
 
     @property
     def _study_title(self) -> str:

@@ -62,9 +62,10 @@ if TYPE_CHECKING:
 
 FIGURES = ("estimates", "endings", "survival", "hazards", "front")
 """The names that `Results.figure` accepts."""
+HYPERCUBE = "latin-hypercube"
 SAMPLED_SETS = {
     ASSUMPTIONS: ASSUMPTION_SETS,
-    "latin-hypercube": "sampled parameter sets",
+    HYPERCUBE: "sampled parameter sets",
 }
 """What the points of a sample are called, unless they are calibrated parameter sets."""
 WHAT_IF = (
@@ -559,7 +560,8 @@ class Results(EffectAnalyses, SurvivalAnalyses, ExperimentResults):
             return ThresholdSearch(study, table, self._first_values, sets_noun, failed=self.failed)
         if study.figure.ranking and 0 in table.points and len(table.points) > 1:
             return Ranking(study, table, self._first_values, sets_noun, failed=self.failed)
-        return MainTable(study, table, self._first_values, sets_noun, failed=self.failed)
+        sampled = self.source.study if self._sampling_method == HYPERCUBE else None
+        return MainTable(study, table, self._first_values, sets_noun, failed=self.failed, sampled=sampled)
 
     def figure(self, name: str, outcome: str | None = None) -> Picture:
         """Render one of the study's figures as SVG, PNG and PDF.

@@ -89,3 +89,10 @@ def test_a_folder_with_ranges_is_extended_replayed_and_reported(tmp_path, monkey
     assert finding in (folder / "report/figures/ranges.svg").read_text("utf-8")
     monkeypatch.undo()  # a memo needs a real PNG
     assert finding in memo_parts(results.what_matters().memo_content())[1]
+
+
+@pytest.mark.slow
+def test_a_ranking_of_ranges_keeps_the_effect_of_the_response_and_its_trade_offs(small):
+    about = planted(small, 0.3, 0.1).about("survival")
+    [note] = [note for note in about.answer().caveats if about.comparison.finding in note]
+    assert all(line in note for line in about.comparison.others.lines())

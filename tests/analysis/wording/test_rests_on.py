@@ -6,12 +6,14 @@ from fnmatch import filter as matching
 import pytest
 
 from analysis.answers.caveats import study_assumptions
+from analysis.estimation.quantities import QUANTITIES
+from analysis.estimation.talks_quantities import TALKS_QUANTITIES
 from analysis.estimation.vocabulary import vocabulary
 from analysis.results.outlook_results import SURVIVED_ATTACK
 from analysis.wording.lead_states import US_CONDUCT
 from analysis.wording.notes import Rank, in_brief
 from analysis.wording.rests_on import DECLARATIONS, WITHOUT_ENTRY, declared
-from ceasefire import Study, compare, load, outlook
+from ceasefire import Study, compare, load, outlook, sweep
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.sweeps import comparison
 from environment.engine.what_ifs import STANCE
@@ -182,6 +184,24 @@ def test_a_what_if_rests_on_its_changes_and_its_quantity(tmp_path):
         "after": True,
         "difference": True,
     }
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+def test_an_answer_over_a_hypercube_names_what_is_sampled_and_its_assumptions(tmp_path):
+    keys = {"reliability": [0.2, 0.9], "us.initial_stance": ["disengaged", "committed"]}
+    sample = {"method": "latin-hypercube", "size": 2, "keys": keys}
+    exhibit = sweep({"sample": sample}, runs=2, days=5, workers=1, out=tmp_path).about("cost").answer()
+    assert [line.partition(": ")[2] for line in exhibit.given if "sampled" in line] == [
+        "sampled from 20% to 90%",
+        "sampled among disengaged and committed",
+    ]
+    assert {US_LEADS, assumption("known_reliability").brief} <= {*exhibit.rests_on}
+
+
+def test_no_quantity_names_a_key_in_its_exhibit():
+    for quantity in (*QUANTITIES.values(), *TALKS_QUANTITIES.values()):
+        assert not re.search(r"\w[_=]\w", quantity.note), quantity.key
 
 
 def test_a_chart_does_not_state_an_assumption_as_a_fact():
