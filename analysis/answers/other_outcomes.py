@@ -229,7 +229,7 @@ class OtherOutcomes:
 
     def _is_asked_worse(self, pair: CasePair) -> bool:
         """Return whether any of the asked levels clearly worsens between two cases."""
-        factorials = [Factorial(self._experiment.layout, each) for each in self._asked_levels if each.better]
+        factorials = [Factorial(self._experiment.layout, each) for each in self._asked_levels]
         movements = [movement for each in factorials for movement in largest_movements(each, [pair])]
         return not all(movement.is_better for movement in movements)
 

@@ -92,7 +92,9 @@ def test_a_folder_with_ranges_is_extended_replayed_and_reported(tmp_path, monkey
 
 
 @pytest.mark.slow
-def test_a_ranking_of_ranges_keeps_the_effect_of_the_response_and_its_trade_offs(small):
-    about = planted(small, 0.3, 0.1).about("survival")
+def test_a_ranking_of_ranges_keeps_the_effect_of_the_response_and_its_trade_offs():
+    study = configured(comparison((), {"reliability": "0.2..0.8"}), runs=400, days=10)
+    about = results_in_memory(study).about("cost")
+    assert about.answer().heads[0] != "case"  # the table ranks the ranges
     [note] = [note for note in about.answer().caveats if about.comparison.finding in note]
     assert all(line in note for line in about.comparison.others.lines())
