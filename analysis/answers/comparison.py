@@ -87,7 +87,13 @@ class Comparison:
     @property
     def results(self) -> list[str]:
         """The lines of the result."""
-        lines = [*self._change_lines, " ".join(self._level_sentences())]
+        first, *others = self._change_lines
+        if len(self.effects) > 1 and not self.shared_effect:
+            # A turn follows its effect, but the first line is also a title.
+            turns = [self._turn_sentence(effect) for effect in self.effects]
+            others = [f"{line} {turn}".rstrip() for line, turn in zip(others, turns[1:], strict=True)]
+            others[0] = f"{turns[0]} {others[0]}".lstrip()
+        lines = [first, *others, " ".join(self._level_sentences())]
         return [line for line in lines if line][:MOST_LINES]
 
     @cached_property
@@ -165,14 +171,20 @@ class Comparison:
             if factor.axis and factor.reported is not None and factor.reported in inner_levels:
                 assumed = level(effect.means[factor.reported])
                 sentences.append(Pattern.ASSUMED.line(value=factor.name(factor.reported), level=assumed))
-            if effect.turn is not None:
-                extreme = effect.means[effect.turn]
-                pattern = Pattern.PEAKS if extreme > effect.means[effect.start] else Pattern.DIPS
-                sentences.append(pattern.line(value=factor.name(effect.turn), level=level(extreme)))
+            sentences.append(self._turn_sentence(effect))
         if self._is_baseline_worth_stating:
             [baseline, *_] = self.factorial.selecting(arm=self._nearest_arm).known.values()
             sentences.append(Pattern.BASELINE.line(case=self._nearest_arm, level=level(baseline)))
-        return sentences
+        return [sentence for sentence in sentences if sentence]
+
+    def _turn_sentence(self, effect: Effect) -> str:
+        """Return the sentence on a peak or dip between the ends of an effect; empty if it has none."""
+        if effect.turn is None:
+            return ""
+        extreme = effect.means[effect.turn]
+        pattern = Pattern.PEAKS if extreme > effect.means[effect.start] else Pattern.DIPS
+        value = self._factors[effect.factor].name(effect.turn)
+        return pattern.line(value=value, level=self.numbers.with_unit(extreme))
 
     @property
     def _nearest_arm(self) -> str:

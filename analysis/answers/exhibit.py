@@ -72,6 +72,7 @@ class Exhibit(BaseAnswer):
         for name in LISTS:
             lines = dict.fromkeys(line for line in getattr(self, name) if line)
             object.__setattr__(self, name, list(lines))
+        object.__setattr__(self, "caveats", [line for line in self.caveats if line not in self.warnings])
         object.__setattr__(self, "method", [line for line in self.method if line not in self.caveats])
 
     def above(self) -> list[Part]:

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
+from typing import Any
 
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_table import Bracket, ExhibitTable, StackedTable
 from analysis.answers.study_facts import ASSUMPTION_SETS
+from analysis.answers.study_notes import StudyNotes
 from analysis.answers.without_effect import as_simulated
 from analysis.estimation.arms import YEAR
 from analysis.estimation.effects.factorial import Factorial
@@ -29,6 +31,7 @@ from environment.support.formatting import counted, listed
 from experiments.designs.study import Study
 from experiments.designs.study_model import HEADLINE_RUNS
 from experiments.settings.keys import DAYS, TALKS_DAYS
+from experiments.settings.table import key_of
 
 SURVIVORS = Note("Rates count only while a cease-fire lasts, and the cases differ in survival.", Rank.WARNING)
 SAME_DAYS = Note(
@@ -90,9 +93,10 @@ def given_lines(experiment: Experiment) -> list[str]:
         lines.append(f"period: {describe_horizon(horizons)}")
     if study.scenario != "baseline":
         lines.append(f"scenario: {without_folder(study.scenario).removesuffix('.toml')}")
-    changed_keys = facts.changes[0] if len(facts.changes) == 1 else ()
-    for key, value in study.settings.items():
-        if key not in (DAYS, TALKS_DAYS, *changed_keys):
+    changed_keys = map(key_of, facts.changes[0]) if len(facts.changes) == 1 else ()
+    stated_elsewhere = {DAYS, TALKS_DAYS, "framework", *changed_keys}
+    for key, value in {**study.settings, **_unvaried_parameters(facts)}.items():
+        if key_of(key) not in stated_elsewhere:
             line = f"{facts.with_actors(setting_label(key))}: {value_name(key, value)}"
             place = place_words(key, value) if facts.compared({key: value}) and value else ""
             lines.append(f"{line} ({place})" if place else line)
@@ -110,6 +114,12 @@ def _sampled_lines(study: Study | None) -> list[str]:
     return lines
 
 
+def _unvaried_parameters(facts: StudyNotes) -> dict[str, Any]:
+    """Return the swept settings that have only one value."""
+    parameters = facts.study.parameters.items()
+    return {key: values[0] for key, values in parameters if len(values) == 1 and not facts.is_label(key)}
+
+
 def answer_notes(experiment: Experiment, *factorials: Factorial) -> list[str]:
     """Return the warnings, assumptions and caveats on some quantities, which every output repeats."""
     facts = experiment.facts
@@ -123,7 +133,7 @@ def answer_notes(experiment: Experiment, *factorials: Factorial) -> list[str]:
     notes += [note.with_rank(Rank.CAVEAT) for note in facts.unit_definitions if note == WAR_YEAR]
     for factorial in factorials:
         quantity = factorial.measure.quantity
-        caveats = [*unit_notes([quantity.unit]), *(facts.risk_notes if quantity.key == WAR else ())]
+        caveats = [*unit_notes([quantity.unit]), *(facts.yearly_risk_notes if quantity.key == WAR else ())]
         notes += [quantity.note, *(note.with_rank(Rank.CAVEAT) for note in caveats)]
     return [note for note in notes if note]
 
@@ -186,7 +196,7 @@ def table_notes(experiment: Experiment, table: ExhibitTable | StackedTable) -> l
         )
         if any(0 < change.runs < HEADLINE_RUNS for change in changes):
             notes.append(Note(f"The ends of the ranges are rough below {HEADLINE_RUNS:,} runs."))
-    elif facts.has_ranges and table.has_ranges and changes:
+    elif facts.has_ranges and table.has_ranges and table.bracket is Bracket.NOISE:
         notes.append(
             Note("The intervals leave out the given ranges, whose effect these runs cannot tell from noise.")
         )

@@ -40,7 +40,7 @@ def explanation(**options):
 THREE = {"reliability": [0.2, 0.6, 0.9]}
 RELIABILITY = shares(0.2, 0.6, 0.9)
 FRAMEWORKS = {"plan|multi-tier": {}, "snapback": {"framework": "snapback"}}
-CHANGE = {"before|41%": {}, "after|difference|80%": {"reliability": 0.8}}
+CHANGE = {"before|(?<!instead of )41%": {}, "after|difference|80%": {"reliability": 0.8}}
 OPTIONS = {"as agreed": {}, "slow": {"arrival_hours": 72}, "firm": {"reliability": 0.8}}
 SWITCHES = {"all mechanisms|none|original": {}, "nobody|deterrence": {"left": 0.7}, "wear": {"left": 0.2}}
 SIDES = {"before|20%": {"reliability": 0.2}, "after|90%": {"reliability": 0.9}}

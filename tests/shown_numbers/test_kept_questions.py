@@ -33,7 +33,7 @@ def test_a_why_folder_keeps_its_question_and_its_explanation():
     why = results.why("major_attacks", "Ukraine alone", where=TWO, runs=80, progress=False)
     explanation = answer_files(why.folder)
     opened = ceasefire.load(why.folder)
-    assert opened.answer().question == why.question
+    assert opened.displayed().question == why.displayed().question
     assert opened.chosen.tidy()["estimate"][0] == pytest.approx(9.3 - 3 * 0.87)
     assert printed("effects", str(why.folder)).strip() == str(opened)
     command = opened.answer().advice[0].partition("run `ceasefire ")[2].removesuffix("`.")

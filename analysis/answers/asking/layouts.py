@@ -78,6 +78,7 @@ def _single_factor_layout(
     reasons = [factor.why_unused for factor in factors]
     case = replace(
         Factor.of_cases("case", labels, phrases),
+        noun=factors[0].noun if len(factors) == 1 and not facts.is_label(factors[0].key) else "the case",
         head=", ".join(heads),
         short_noun="" if is_ranking else ", ".join(factor.heading for factor in factors),
         names=[_ranked_name(facts, point) for point in points] if is_ranking else (),

@@ -83,7 +83,7 @@ def test_every_result_line_has_a_pattern_and_agrees_with_the_table(seed):
     levels = [shown(row[1]) for row in exhibit.rows if row[1] != "-"]
     for pattern, gaps in (statement for line in exhibit.results for statement in statements(line)):
         stated = [shown(gaps[name]) for name in ("before", "after", "level") if name in gaps]
-        if "averaged" not in gaps.get("others", ""):
+        if "averaged" not in (gaps["others"] if pattern in CHANGES else " ".join(exhibit.results)):
             assert set(stated) <= set(levels), exhibit.text()
         if pattern in (Pattern.RAISES, Pattern.LOWERS):
             assert stated[0] != stated[1], exhibit.text()
@@ -158,6 +158,16 @@ def test_a_turn_within_a_scale_is_stated(middle, sentence):
     assert sentence in results.about("cost").answer().results[1]
 
 
+def test_a_turn_in_a_grid_follows_the_line_on_its_case():
+    design = {"parameters": {"reliability": [0, 0.5, 1], "framework": ["multi-tier", "snapback"]}}
+    results = toy_results(
+        design, lambda case: 20 + 10 * (case["reliability"] == 0.5) + case["reliability"] * 4
+    )
+    lines = results.about("cost").answer().results
+    patterns = [statement.pattern for line in lines for statement in statements(line)]
+    assert patterns[:4] == [Pattern.RAISES, Pattern.PEAKS] * 2 and len(statements(lines[0])) == 1
+
+
 def test_of_many_frameworks_the_best_and_the_worst_are_named():
     design = {"frameworks": ["snapback", "multi-tier", "ad-hoc", "collective-defence"]}
     exhibit = invented(design, (100, 0, 0.004), (0, 0, 0.004), (0, 400, 0.004), (800, 0, 0.004)).answer()
@@ -212,8 +222,16 @@ def test_the_period_and_the_settings_are_given():
     assert exhibit.given[2].endswith("reliability: 80%")
 
 
-def what_if(changes, after=0.9):
-    design = {"frameworks": ["multi-tier"]}
+def test_a_parameter_with_one_value_is_given_and_a_replaced_setting_is_not():
+    assert toy_results({"parameters": {"army": [600_000]}}, lambda _: 20).answer().given == [
+        "size of Ukraine's army: 600,000 soldiers"
+    ]
+    changed = what_if({"incentive": "low"}, settings={"violator": "strongly"}).answer()
+    assert "from high to low" in changed.results[0] and not changed.given
+
+
+def what_if(changes, after=0.9, **fields):
+    design = {"frameworks": ["multi-tier"], **fields}
     before, changed = (
         with_outcomes(design, lambda _, level=level: (level, 1, 0.05)) for level in (0.6, after)
     )
