@@ -1,4 +1,4 @@
-"""Add to the exhibit of a what-if how its effect on survival varies under other assumptions."""
+"""Add to the exhibit of a what-if how its effect varies under other assumptions."""
 
 from __future__ import annotations
 
@@ -10,16 +10,17 @@ from typing import Any
 from analysis.answers.comparison import Comparison
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_table import Row
-from analysis.answers.number_rows import PERCENT, POINTS, NumberRow
+from analysis.answers.number_rows import PERCENT, NumberRow
 from analysis.answers.patterns import Pattern
 from analysis.estimation.over_assumptions import AtEnds, OverAssumptions
 from analysis.estimation.verdicts import Difference
+from analysis.estimation.vocabulary import Measure
 from analysis.wording.notes import Note, Rank
 from analysis.wording.number_format import NumberFormat
 from analysis.wording.setting_words import setting_name, value_name
 from environment.support.formatting import MISSING, listed
 
-NOUNS = {1: "gain", -1: "loss"}
+NOUNS, SURVIVAL_NOUNS = {1: "rise", -1: "fall"}, {1: "gain", -1: "loss"}
 ENOUGH_SETS = 200
 """With half as many, the leading assumption was often missed."""
 ROW = "with all assumptions varied"
@@ -29,7 +30,7 @@ def with_varied_assumptions(comparison: Comparison, varied: OverAssumptions) -> 
     """Return the exhibit of a single change, with a line and a row for its runs under other assumptions."""
     table, effect = comparison.table, varied.effect
     position = len(comparison.cases.points)
-    row = Row(ROW, math.nan, Difference(effect), is_baseline=True)
+    row = Row(ROW, math.nan, Difference(effect, varied.small), is_baseline=True)
     further = [
         column._replace(cells=[*column.cells[:position], MISSING, *column.cells[position:]])
         for column in table.further
@@ -62,22 +63,29 @@ def _notes(varied: OverAssumptions) -> Iterator[Note]:
         yield Note(
             f"With only {varied.sets} sets of assumptions, a deciding one is easily missed.", Rank.WARNING
         )
+    if varied.undefined_sets:
+        all_sets = varied.sets + varied.undefined_sets
+        text = (
+            f"{varied.undefined_sets:,} of {all_sets:,} sets of assumptions give no value, and are left out."
+        )
+        yield Note(text, Rank.WARNING)
     if varied.tried:
         names = listed([setting_name(ends.key) for ends in varied.tried])
         yield Note(f"Other assumptions may matter too. Only these were run at both ends: {names}.")
     method = (
         f"Each set draws {varied.assumptions} assumptions evenly, from ranges not centred on the defaults. "
         "The rules, the period and the given settings stay the same, and the model is not calibrated again. "
-        "Simulation noise can move the ends of the range by a few points, and can hide small reversals."
+        "Simulation noise can move the ends of the range, and can hide small reversals."
     )
     yield Note(method, Rank.METHOD)
 
 
-def varied_rows(varied: OverAssumptions, case: Mapping[str, Any], noun: str) -> Iterator[NumberRow]:
-    """Yield the rows of ``answer.csv``. `case` identifies the difference, and `noun` names survival."""
+def varied_rows(varied: OverAssumptions, case: Mapping[str, Any], measure: Measure) -> Iterator[NumberRow]:
+    """Yield the rows of ``answer.csv``. `case` identifies the difference."""
+    noun, unit = measure.noun, NumberRow.change(case, measure, varied.effect, start="").unit
     change = f"change in {noun}"
-    yield NumberRow(case, f"{change}, over sets of assumptions", POINTS, varied.effect, is_change=True)
-    for sign, name in NOUNS.items():
+    yield NumberRow(case, f"{change}, over sets of assumptions", unit, varied.effect, is_change=True)
+    for sign, name in (SURVIVAL_NOUNS if measure.is_survival else NOUNS).items():
         quantity = f"share of sets of assumptions with a {name} in {noun}"
         yield NumberRow(case, quantity, PERCENT, varied.share(sign), is_change=True)
     for ends in varied.tried:
@@ -85,6 +93,6 @@ def varied_rows(varied: OverAssumptions, case: Mapping[str, Any], noun: str) -> 
         assumption = {**case, "assumption": ends.key, "deciding": ends in varied.deciding}
         for value, estimate in ((low, ends.at_low), (high, ends.at_high)):
             end = {**assumption, "assumed_value": value}
-            yield NumberRow(end, f"{change}, at one end of an assumption", POINTS, estimate, is_change=True)
+            yield NumberRow(end, f"{change}, at one end of an assumption", unit, estimate, is_change=True)
         quantity = f"{change}, at the high end minus at the low end"
-        yield NumberRow(assumption, quantity, POINTS, ends.difference, is_change=True)
+        yield NumberRow(assumption, quantity, unit, ends.difference, is_change=True)

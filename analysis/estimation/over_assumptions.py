@@ -1,4 +1,4 @@
-"""Estimate how the effect of a change on survival depends on the assumptions.
+"""Estimate how the effect of a change on a quantity depends on the assumptions.
 
 Sets of all assumptions give the range of the effect and the share of its sign. A few sets have huge effects, so the
 assumptions are ordered by rank correlation. Among over 200, some lead by chance. An assumption therefore counts as
@@ -20,7 +20,7 @@ from analysis.estimation.between_sets import DRAWS, SEED, intraclass_correlation
 from analysis.estimation.estimates import Estimate, Floats, mean_estimate
 from analysis.estimation.estimators import PERCENTILES
 from analysis.estimation.reported import FEWEST_CHANGED_RUNS, NORMAL_95
-from analysis.estimation.verdicts import is_change
+from analysis.estimation.verdicts import SMALL_SHARE, SmallAmount, is_change
 from experiments.uncertainty.parameter_sets import BLOCK
 
 MOST_NAMED = 2
@@ -37,11 +37,12 @@ class AtEnds(NamedTuple):
     at_low: Estimate
     at_high: Estimate
     difference: Estimate
+    small: SmallAmount = SMALL_SHARE
 
     @property
     def reverses(self) -> bool:
-        """Whether the change is a gain at one end and a loss at the other."""
-        are_changes = is_change(self.at_low) and is_change(self.at_high)
+        """Whether the change is a rise at one end and a fall at the other."""
+        are_changes = is_change(self.at_low, self.small) and is_change(self.at_high, self.small)
         return are_changes and self.at_low.value * self.at_high.value < 0
 
 
@@ -49,23 +50,25 @@ def by_influence(points: pd.DataFrame, set_effects: Floats) -> list[str]:
     """Return the assumptions in the order of their rank correlation with the effect; none if that never varies.
 
     `points` has a column for each assumption, and `set_effects` the effect in each pair of runs. Both have a row for
-    each set.
+    each set. Sets without a defined effect are left out.
     """
     if not varies(set_effects):
         return []
-    effect_ranks = pd.Series(set_effects.mean(axis=1)).rank()
-    correlations = np.corrcoef(points.rank().T, effect_ranks)[-1, :-1]
+    is_defined = np.isfinite(set_effects).all(axis=1)
+    effect_ranks = pd.Series(set_effects[is_defined].mean(axis=1)).rank()
+    correlations = np.corrcoef(points[is_defined].rank().T, effect_ranks)[-1, :-1]
     return list(points.columns[np.argsort(-np.abs(correlations), kind="stable")])
 
 
 def varies(set_effects: Floats) -> bool:
     """Return whether the mean effect differs between any two sets."""
-    return bool(np.ptp(set_effects.mean(axis=1)))
+    means = set_effects.mean(axis=1)
+    return len(np.unique(means[np.isfinite(means)])) > 1
 
 
 @dataclass(frozen=True, eq=False)
 class OverAssumptions:
-    """The effect of a change on survival under other assumptions, as a difference of shares.
+    """The effect of a change on a quantity under other assumptions, as a difference. The defaults suit survival.
 
     Attributes
     ----------
@@ -78,12 +81,24 @@ class OverAssumptions:
         end. All have the same random numbers, and none has those of the sets.
     ranges : mapping
         The two ends of each of these assumptions.
+    small : SmallAmount
+        The size below which an effect does not matter.
+    event : float
+        What one rare event adds to a run.
+    gain_sign : int
+        -1 if a fall of the quantity is a gain, and otherwise 1.
+    undefined_sets : int
+        The number of further sets, in which the quantity has no value before or after the change.
     """
 
     assumptions: int
     set_effects: Floats = field(repr=False)
     end_effects: Mapping[str, Floats] = field(repr=False)
     ranges: Mapping[str, tuple[float, ...]]
+    small: SmallAmount = SMALL_SHARE
+    event: float = 1.0
+    gain_sign: int = 1
+    undefined_sets: int = 0
 
     @property
     def sets(self) -> int:
@@ -98,11 +113,11 @@ class OverAssumptions:
     def effect(self) -> Estimate:
         """The mean effect over the sets, with its 90% range in ``p05`` and ``p95``."""
         p05, p95 = np.quantile(self._draws, PERCENTILES)
-        mean = _mean_effect(self.set_effects.mean(axis=1), runs=self.set_effects.size)
+        mean = self._mean_effect(self.set_effects.mean(axis=1), runs=self.set_effects.size)
         return replace(mean, p05=float(p05), p95=float(p95), runs=self.set_effects.size)
 
     def share(self, sign: int) -> Estimate:
-        """Estimate the share of the sets in which the change is a gain (`sign` is 1) or a loss (-1)."""
+        """Estimate the share of the sets in which the change is a rise (`sign` is 1) or a fall (-1)."""
         value = float(np.mean(sign * self._draws > 0))
         error = float(np.std([np.mean(sign * draws > 0) for draws in self._resampled_draws], ddof=1))
         margin = max(NORMAL_95 * error, 3 / self.sets)  # the rule of three, where all sets agree
@@ -118,16 +133,16 @@ class OverAssumptions:
         """The assumptions that were run at their ends, the largest difference first. Its interval is simultaneous."""
         tried = []
         for key, (low, high) in self.end_effects.items():
-            mean = partial(_mean_effect, runs=BLOCK * len(low))
+            mean = partial(self._mean_effect, runs=BLOCK * len(low))
             difference = mean(high - low).corrected(len(self.end_effects))
-            tried.append(AtEnds(key, mean(low), mean(high), difference))
+            tried.append(AtEnds(key, mean(low), mean(high), difference, self.small))
         return sorted(tried, key=lambda ends: -abs(ends.difference.value))
 
     @property
     def deciding(self) -> list[AtEnds]:
         """At most two assumptions whose ends clearly differ, by much of the effect's range or in their sign."""
         least_difference = DECIDING_FRACTION * (self.effect.p95 - self.effect.p05)
-        confirmed = [ends for ends in self.tried if is_change(ends.difference)]
+        confirmed = [ends for ends in self.tried if is_change(ends.difference, self.small)]
         deciding = [
             ends for ends in confirmed if ends.reverses or abs(ends.difference.value) >= least_difference
         ]
@@ -153,18 +168,17 @@ class OverAssumptions:
             **self.effect.columns("change"),
             "p05": self.effect.p05 if has_range else None,
             "p95": self.effect.p95 if has_range else None,
-            **self.share(1).columns("share_of_gains"),
-            **self.share(-1).columns("share_of_losses"),
+            **self.share(self.gain_sign).columns("share_of_gains"),
+            **self.share(-self.gain_sign).columns("share_of_losses"),
             "tried": tried,
         }
 
+    def _mean_effect(self, means: Floats, runs: int) -> Estimate:
+        """Estimate an effect from its means in independent groups, which have some `runs` in all.
 
-def _mean_effect(means: Floats, runs: int) -> Estimate:
-    """Estimate an effect on survival from its means in independent groups, which have some `runs` in all.
-
-    As for any difference of shares, the margin is at least three runs, since a sample can miss a rare difference.
-    """
-    return mean_estimate(means).with_least_margin(FEWEST_CHANGED_RUNS / runs)
+        The margin is at least three events, since a sample can miss a rare difference.
+        """
+        return mean_estimate(means).with_least_margin(FEWEST_CHANGED_RUNS * self.event / runs)
 
 
 def _true_effects(set_effects: Floats, least: int = DRAWS) -> Floats:

@@ -31,7 +31,7 @@ from analysis.results.exports.chosen_columns import with_estimates
 from analysis.results.exports.run_table import before_and_after, run_table
 from analysis.results.result import EstimateRow
 from analysis.results.study_results import Results
-from analysis.results.what_if_answer import WhatIfAnswer
+from analysis.results.what_if_answer import WhatIfAnswer, answer_over_assumptions
 from analysis.storage.assumption_runs import stored_assumptions
 from analysis.storage.results_folder import open_results
 from analysis.storage.stored_tables import first_failure
@@ -102,8 +102,8 @@ class ChangeResults(ExperimentResults):
     changed : Results, optional
         The study and the runs behind `after`.
     over_assumptions : OverAssumptions, optional
-        If the assumptions of a single change were varied: its ``effect`` on survival with the 90% range, the
-        ``share(1)`` of sets with a gain and ``share(-1)`` with a loss, and the ``deciding`` assumptions.
+        If the assumptions of a single change were varied: its ``effect`` on the quantity with the 90% range, the
+        ``share(1)`` of sets with a rise and ``share(-1)`` with a fall, and the ``deciding`` assumptions.
 
     Examples
     --------
@@ -322,9 +322,11 @@ class ChangeResults(ExperimentResults):
         return self._usual.answer()
 
     def _study_answer(self) -> Exhibit:
-        if self.over_assumptions:  # only the usual answer has them, and the study names no other quantity
+        if not self.over_assumptions:
+            return super()._study_answer()
+        if not self.chosen or (self.study.quantity == "survival" and not self.study.baseline):
             return self.usual_answer()
-        return super()._study_answer()
+        return answer_over_assumptions(self.chosen, self.over_assumptions)
 
     def _usual_plot(self, ax: Axes | None) -> Axes:
         return self._usual.plot(ax)
@@ -433,7 +435,7 @@ def stored_changes(results: Results, partial: bool = False) -> ChangeResults | N
         return None
     changes = changes_of(results.study, after.study)
     after.table.read_all_columns()
-    varied = stored_assumptions(after.folder, Stages(results.study, after.study))
+    varied = stored_assumptions(after.folder, Stages(results.study, after.study), results.table)
     return ChangeResults(results, after.table, changes, changed=after, over_assumptions=varied)
 
 

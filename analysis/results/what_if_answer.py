@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING
 
 from analysis.answers.asking.change_estimates import AFTER, BEFORE, DIFFERENCE, ChangeEstimates
@@ -39,6 +40,7 @@ SURVIVAL_CHANGE = "change in survival"
 RANGE_KEY = "the mean and 90% of the results"
 CURVE_NAMES = {BEFORE: "without the change", AFTER: "with the change"}
 """What curves call the two stages. On an axis of time, "before" and "after" would seem to refer to days."""
+IN_OTHER_UNITS = "The runs under other assumptions are left out, because they give only that percentage."
 
 
 class WhatIfAnswer:
@@ -109,7 +111,7 @@ class WhatIfAnswer:
         if self._varied:
             [place] = self._places.values()
             case = {**survival.layout.cells[place].columns, "case": DIFFERENCE}
-            yield from varied_rows(self._varied, case, survival.measure.noun)
+            yield from varied_rows(self._varied, case, survival.measure)
         yield from self.general.comparison.cases.numbers()
 
     @property
@@ -192,6 +194,21 @@ class WhatIfAnswer:
             *self._chart_notes,
         ]
         return plot_curves(ax, curves, "" if plain else self.finding(), notes)
+
+
+def answer_over_assumptions(asked: QuantityResults, varied: OverAssumptions) -> Exhibit:
+    """Return the exhibit of any quantity of a single change, with its runs under other assumptions."""
+    factorial = asked.comparison.factorial
+    if factorial.measure.selection != asked.factorial.measure.selection:
+        return asked.answer().with_notes([IN_OTHER_UNITS])
+    columns = next(iter(factorial.layout.cells.values())).columns
+    further_rows = list(varied_rows(varied, {**columns, "case": DIFFERENCE}, factorial.measure))
+    exhibit = with_varied_assumptions(asked.comparison, varied)
+    return replace(exhibit, numbers=partial(_all_rows, asked, further_rows))
+
+
+def _all_rows(asked: QuantityResults, further_rows: Sequence[NumberRow]) -> list[NumberRow]:
+    return [*asked.numbers(), *further_rows]
 
 
 def _changes_from_before(factorial: Factorial) -> dict[Place, Estimate]:

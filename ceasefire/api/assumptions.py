@@ -2,18 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from pathlib import Path
 
 from analysis.estimation.over_assumptions import OverAssumptions
-from analysis.storage.assumption_runs import leading_ranges, paired_effects, read_assumptions
+from analysis.storage.assumption_runs import VariedQuantity, leading_ranges, paired_effects, read_assumptions
 from ceasefire.api.running import Execution, Sweep
 from ceasefire.api.timing import expected_seconds
 from environment.errors import BadInput, notice
 from environment.support.formatting import counted, format_duration
-from experiments.designs.assumption_studies import MOST_TRIED, Stages, end_runs, end_studies, set_studies
+from experiments.designs.assumption_studies import (
+    MOST_TRIED,
+    Stages,
+    end_runs,
+    end_studies,
+    set_studies,
+    with_baselines,
+)
+from experiments.designs.design import Shard
 from experiments.running.progress import say
+from experiments.storage.finishing import mark_finished
 from experiments.storage.layout import END_FOLDERS, SET_FOLDERS, VARIED_FOLDERS, run_file
 from experiments.storage.lock import FolderLock
 from experiments.storage.quarantine import quarantine
@@ -23,41 +32,53 @@ STORAGE_RUNS = 15
 """Storing a shard takes about as long as this many runs."""
 
 
-def vary_assumptions(what_if: Stages, folder: Path, execution: Execution) -> OverAssumptions:
+def vary_assumptions(
+    what_if: Stages, quantity: VariedQuantity, folder: Path, execution: Execution
+) -> OverAssumptions | None:
     """Run a what-if with sets of assumptions, then at the ends of the leading ones, and return its effects.
 
-    `folder` has the runs after the change. Any runs in it that belong to other sets are moved to its quarantine.
+    `folder` has the runs after the change. Any runs in it that belong to other sets or ends are moved to its
+    quarantine. Return None if the quantity has a value in too few sets.
     """
+
+    def jobs(stages: Stages, names: Sequence[str]) -> list[Sweep]:
+        studies = map(with_baselines, stages) if quantity.measure.needs_baselines else stages
+        places = (replace(execution, out=folder / name) for name in names)
+        return [Sweep(study, place) for study, place in zip(studies, places, strict=True)]
+
+    def run_sets() -> None:
+        set_jobs = jobs(sets, SET_FOLDERS)
+        if execution.progress:
+            _announce(set_jobs, what_if.before.runs, execution)
+        _finish(set_jobs)
+
+    sets = set_studies(what_if)
     with FolderLock(folder):
-        try:
-            return _run_steps(what_if, folder, execution)
-        except BadInput as fault:
-            if fault.where != "--resume":
-                raise
-        for name in VARIED_FOLDERS:
+        _replacing_others(run_sets, folder, VARIED_FOLDERS)
+        set_effects = paired_effects(folder, SET_FOLDERS, quantity)
+        if ends := end_studies(what_if, leading_ranges(sets.before, set_effects)):
+            _replacing_others(lambda: _finish(jobs(ends, END_FOLDERS)), folder, END_FOLDERS)
+        return read_assumptions(folder, quantity, set_effects, has_ends=ends is not None)
+
+
+def _finish(jobs: Sequence[Sweep]) -> None:
+    for job in jobs:
+        job.warm()
+        with job.locked() as folder:
+            mark_finished(folder)
+
+
+def _replacing_others(run: Callable[[], None], folder: Path, names: Sequence[str]) -> None:
+    """Run a step. If it cannot resume the subfolders that are there, move these to quarantine and run it again."""
+    try:
+        run()
+    except BadInput as fault:
+        if fault.where != "--resume":
+            raise
+        for name in names:
             if place := quarantine(folder, name):
                 notice(f"{folder / name} held runs with other assumptions, which are now in {place}")
-        return _run_steps(what_if, folder, execution)
-
-
-def _run_steps(what_if: Stages, folder: Path, execution: Execution) -> OverAssumptions:
-    sets = set_studies(what_if)
-    jobs = _jobs(sets, folder, SET_FOLDERS, execution)
-    if execution.progress:
-        _announce(jobs, what_if.before.runs, execution)
-    for job in jobs:
-        job.simulate()
-    set_effects = paired_effects(folder, SET_FOLDERS)
-    ends = end_studies(what_if, leading_ranges(sets.before, set_effects))
-    for job in _jobs(ends, folder, END_FOLDERS, execution) if ends else ():
-        job.simulate()
-    return read_assumptions(folder, set_effects, has_ends=ends is not None)
-
-
-def _jobs(stages: Stages, folder: Path, names: Sequence[str], execution: Execution) -> list[Sweep]:
-    return [
-        Sweep(study, replace(execution, out=folder / name)) for study, name in zip(stages, names, strict=True)
-    ]
+        run()
 
 
 def _announce(set_jobs: Sequence[Sweep], runs: int, execution: Execution) -> None:
@@ -73,9 +94,15 @@ def _announce(set_jobs: Sequence[Sweep], runs: int, execution: Execution) -> Non
     runs_of_a_stage = 2 * MOST_TRIED * end_runs(runs)
     size = sum(shard.count for shard in shards) + len(END_FOLDERS) * runs_of_a_stage
     note = f"varying the assumptions takes up to {size:,} more runs"
-    if execution.cluster or any(job.engine == "mesa" for job in set_jobs):
+    in_python = any(job.engine == "mesa" for job in set_jobs)
+    announce_time(note, shards, size + STORAGE_RUNS * len(shards), execution, in_python)
+
+
+def announce_time(note: str, shards: list[Shard], size: int, execution: Execution, in_python: bool) -> None:
+    """Say a note on some work, with the time that `size` runs like those of some shards take here."""
+    if execution.cluster or in_python:
         say(note)  # the runs cannot be timed here; their progress bar forecasts the time
         return
     workers = checked_workers(execution.workers, cluster=None)
-    seconds = expected_seconds(shards, size + STORAGE_RUNS * len(shards), seed=0) / workers
+    seconds = expected_seconds(shards, size, seed=0) / workers
     say(f"{note}, or about {format_duration(seconds)} on {counted(workers, 'core')}")
