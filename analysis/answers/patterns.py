@@ -48,6 +48,8 @@ class Pattern(Enum):
     UNDECIDED = (
         "Compared with {start}{others}, {quantity} is not clearly different {end} ({after} against {before})."
     )
+    CHOICE = "With {limits}, the best of {options} is {choice}."
+    NO_CHOICE = "With {limits}, none of {options} is shown to qualify."
 
     def line(self, **gaps: str) -> str:
         """Return the sentence with its gaps filled.

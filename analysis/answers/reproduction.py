@@ -97,7 +97,7 @@ class Reproduction:
         """Return the reproduction of a study that the versions in `provenance` ran, with a what-if's `change`."""
         change = change or {}
         reproduction = cls(provenance, assumed=_main_assumptions(study, provenance, change))
-        study = reproduction._shared_study(study)
+        study = reproduction.shared_study(study)
         change_options = as_options("--change", reproduction.settings(change))
         reproduction.command = compare_again(study, *change_options, *options)
         if reproduction.command == FROM_FILE and not (change or options):
@@ -175,7 +175,7 @@ class Reproduction:
             )
         return f"{sentence} The model was fitted to evidence with its built-in agents only."
 
-    def _shared_study(self, study: Study) -> Study:
+    def shared_study(self, study: Study) -> Study:
         """Return a study that refers to the files of this reproduction, instead of those of its author."""
         names = {
             source: self.framework(frameworks.from_mapping(content))

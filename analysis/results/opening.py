@@ -6,9 +6,11 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from analysis.results.changes import open_answer
+from analysis.results.design_results import DesignResult
 from environment.errors import CeasefireError
 from environment.support.user_files import user_path
 from experiments.designs.study import stored_study
+from experiments.storage.folder import has_search
 
 if TYPE_CHECKING:
     from analysis.results.changes import ChangeResults
@@ -20,6 +22,8 @@ if TYPE_CHECKING:
 def open_result(folder: str | Path) -> Results | ChangeResults | SampledResults | TalksResults:
     """Verify a results folder and return its result, without writing to it or running its author's code."""
     place = user_path(folder, "folder")
+    if has_search(place):
+        return DesignResult(place)
     try:
         study = stored_study(place)
     except (OSError, ValueError, CeasefireError):  # verifying the folder says what is wrong, and what to do

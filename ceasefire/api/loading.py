@@ -20,14 +20,14 @@ def load(folder: str | Path, *, question: str | None = None) -> Results | Any:
     Parameters
     ----------
     folder : str or Path
-        A folder that `compare`, `sweep` or `threshold` wrote, from Python or the command line.
+        A folder that `compare`, `sweep`, `threshold` or `design` wrote, from Python or the command line.
     question : str, optional
         Another title for the answer. The folder keeps its own.
 
     Returns
     -------
-    Results, ChangeResults, SampledResults or TalksResults
-        For a comparison, a grid or a threshold; a what-if; a sampled study; and a study of talks. Editors assume the
+    Results, ChangeResults, SampledResults, TalksResults or DesignResult
+        For a comparison, a grid or a threshold; a what-if; a sampled study; talks; and a choice. Editors assume the
         first, unless you check with ``isinstance``.
 
     Raises

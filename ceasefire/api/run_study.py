@@ -46,6 +46,7 @@ def run_study(
     """
     with showing_progress(execution.progress), execution.with_folder(study) as placed:
         # 1. Start: settle what is to be run, and check it.
+        _refuse_design(placed)
         study = _as_resumed(study, placed)
         if margin is not None:
             check_margin(margin, study, precision=precision, assumptions=study.assumptions)
@@ -71,7 +72,17 @@ def run_part(study: Study, execution: Execution, part: tuple[int, int], limited:
         raise BadInput("--part", "given", "a study of cease-fires")
     if study.is_what_if:
         raise BadInput("--part", "given", WITHOUT_WHAT_IF)
+    _refuse_design(execution)
     return Sweep(study, execution, limited).simulate(part)
+
+
+def _refuse_design(execution: Execution) -> None:
+    """Raise `BadInput` if the folder is that of a design, whose answer a sweep would replace."""
+    from experiments.storage.folder import has_search
+
+    if has_search(Path(str(execution.out))):
+        allowed = "a new folder or that of a sweep; this one holds a design, which `ceasefire design` resumes"
+        raise BadInput("--out", str(execution.out), allowed)
 
 
 def _as_resumed(study: Study, execution: Execution) -> Study:

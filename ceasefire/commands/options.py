@@ -213,6 +213,11 @@ format_option = option(
     "--format", "form", help="Output format.", type=Choice(["text", "json"]), default="text"
 )
 workers_option = option("--workers", help="Number of processes. [default: all cores]", type=IntRange(1, 1024))
+cluster_option = option(
+    "--cluster",
+    help="Dask scheduler to run on, tcp://HOST:PORT or tls://HOST:PORT (docs/cluster.md).",
+    metavar="ADDRESS",
+)
 
 
 def sweep_options(command: Command) -> Command:
@@ -235,11 +240,7 @@ SWEEP = (
         help="Simulation engine. Both give identical results. [default: compiled; mesa for a party in Python]",
         type=Choice(["compiled", "mesa"]),
     ),
-    option(
-        "--cluster",
-        help="Dask scheduler to run on, tcp://HOST:PORT or tls://HOST:PORT (docs/cluster.md).",
-        metavar="ADDRESS",
-    ),
+    cluster_option,
     option(
         "--resume",
         help="Resume an interrupted sweep, or add runs or design points to a finished one. "

@@ -250,7 +250,7 @@ def resumable(folder: Path) -> Iterator[None]:
     except (BadInput, FolderInUse):
         raise
     except OSError as error:
-        if not (folder / "ledger").is_file():
+        if not _has_begun(folder):
             raise
         what = f"{error.strerror or error}: {error.filename or folder}"
         raise RunFailed(f"{what}. {advice()}") from None
@@ -258,8 +258,13 @@ def resumable(folder: Path) -> Iterator[None]:
         raise RunFailed(f"{error}. {advice()}") from None
 
 
+def _has_begun(folder: Path) -> bool:
+    """Return whether a sweep, or the search of a design, has stored anything."""
+    return any((place / "ledger").is_file() for place in (folder, folder / "search"))
+
+
 def _resume(folder: Path, arguments: Sequence[str]) -> str:
-    if not (folder / "ledger").is_file():
+    if not _has_begun(folder):
         return "Nothing was stored yet"
     from experiments.storage.kept_runs import describe_kept_runs
 

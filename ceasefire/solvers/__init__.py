@@ -1,4 +1,4 @@
-"""The optimal violator, a Russia that learns, games with strategic partners, and the search for frameworks.
+"""The optimal violator, a Russia that learns, and games with strategic partners.
 
 The solvers are frozen: they keep working, and refuse settings that are beyond them.
 """

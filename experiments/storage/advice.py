@@ -14,13 +14,14 @@ from typing import Any
 from environment.support.platforms import shell_join
 from experiments.engines import DEFAULT_ENGINE, ENGINES
 from experiments.running.plan import PROVENANCE, STUDY_FILE, library_versions
-from experiments.storage.folder import part_folders, read_provenance
+from experiments.storage.folder import has_search, part_folders, read_provenance
 from experiments.storage.layout import RUNS, VARIED_FOLDERS, is_derived
 from experiments.storage.old_formats import origin_of
 from experiments.storage.stated_version import stated_version
 from experiments.versioning.identity import SEMANTICS
 
 RESTORE = "restore {} from a backup or another copy of the folder"
+REPEAT = "repeat the command that started the sweep, with --resume"
 
 
 @dataclass(frozen=True)
@@ -64,8 +65,8 @@ def advice_for(folder: Path, damaged: set[str]) -> Advice:
     if not obstacle and {STUDY_FILE, PROVENANCE} <= damaged and any((folder / RUNS).glob("*.parquet")):
         obstacle = f"it cannot be resumed without {STUDY_FILE} or {PROVENANCE}"
     engine = next((name for name, path in ENGINES.items() if path == provenance.get("engine")), None)
-    if engine is None or STUDY_FILE in damaged or folder.name in VARIED_FOLDERS:
-        return Advice(folder, "repeat the command that started the sweep, with --resume", obstacle)
+    if engine is None or STUDY_FILE in damaged or folder.name in VARIED_FOLDERS or has_search(folder):
+        return Advice(folder, REPEAT, obstacle)
     options = [] if engine == DEFAULT_ENGINE else ["--engine", engine]
     return Advice(
         folder, _run("sweep", str(folder / STUDY_FILE), "--out", str(folder), *options, "--resume"), obstacle

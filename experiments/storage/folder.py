@@ -26,10 +26,12 @@ from experiments.storage.checksums import (
 )
 from experiments.storage.copied_files import contents, is_system_file
 from experiments.storage.layout import (
+    GOAL,
     LEDGER,
     LEFTOVER,
     PART,
     PARTS,
+    SEARCH,
     SHARD_FOLDERS,
     SUBFOLDERS,
     TEMPORARY,
@@ -139,10 +141,10 @@ def check_folder(folder: Path, resume: bool = False, ours: bool = False) -> None
 def is_ours(folder: Path) -> bool:
     """Return whether a folder was created by a sweep.
 
-    It must have a valid checksum entry, a valid provenance.json of its own or in a part of a job array, or only the
-    files that a sweep creates when it starts.
+    It must have a valid checksum entry, a valid provenance.json of its own or in a part of a job array, the search
+    of a design, or only the files that a sweep creates when it starts.
     """
-    if (folder / LEDGER).is_file() and scan_ledger(folder).entries:
+    if has_search(folder) or ((folder / LEDGER).is_file() and scan_ledger(folder).entries):
         return True
     if read_provenance(folder) or any(map(read_provenance, filter(_is_part, contents(folder / PARTS)))):
         return True
@@ -150,6 +152,12 @@ def is_ours(folder: Path) -> bool:
     if (folder / PARTS).is_dir() and all(map(_is_part, contents(folder / PARTS))):
         return names - {PARTS} <= (BEGINNING if TEMPORARY in names else {LEASE}) and lease_is_ours(folder)
     return names <= BEGINNING and bool(names & {LEASE, LEDGER, TEMPORARY}) and lease_is_ours(folder)
+
+
+def has_search(folder: Path) -> bool:
+    """Return whether ``design`` has begun to write into a folder."""
+    search = folder / SEARCH
+    return not search.is_symlink() and (search / LEDGER).is_file() and GOAL in scan_ledger(search).further
 
 
 def part_folders(folder: Path) -> list[Path]:

@@ -15,10 +15,10 @@ from experiments.designs.study_model import NO_BASELINE
 from experiments.running.plan import POINTS_FILE, PROVENANCE, STUDY_FILE
 from experiments.running.progress import if_long
 from experiments.running.shards import read_shard
-from experiments.storage.advice import RESTORE, Advice, advice_for
+from experiments.storage.advice import REPEAT, RESTORE, Advice, advice_for
 from experiments.storage.checksums import LedgerEntry, Scan, describe_damage, scan_ledger
 from experiments.storage.copied_files import contents
-from experiments.storage.folder import is_ours, read_provenance
+from experiments.storage.folder import has_search, is_ours, read_provenance
 from experiments.storage.layout import (
     ANSWER_FILES,
     CHANGED,
@@ -26,6 +26,7 @@ from experiments.storage.layout import (
     LEDGER,
     NAME,
     RECORDS,
+    SEARCH,
     SHARD_FOLDERS,
     SUBFOLDERS,
     VARIED_FOLDERS,
@@ -104,7 +105,7 @@ def inspect_folder(folder: Path, *, further: bool = True) -> Report:
     """
     if not folder.is_dir() or not is_ours(folder):
         raise folder_error(folder, "a results folder (one written by ceasefire sweep or compare)")
-    report = Report(being_written=is_locked(folder))
+    report = Report(being_written=is_locked(folder) or is_locked(folder / SEARCH))
     scan = scan_ledger(folder) if (folder / LEDGER).is_file() else Scan()
     advice = _advice(folder, scan.entries)
     report.faults += [
@@ -118,7 +119,23 @@ def inspect_folder(folder: Path, *, further: bool = True) -> Report:
     _check_report(folder, scan.entries, report, advice)
     if further:
         _check_further(folder, scan.further, report)
+    if further and has_search(folder):
+        _check_search(folder, report)
     return report
+
+
+def _check_search(folder: Path, report: Report) -> None:
+    """Check the files that the search of a design has recorded."""
+    scan = scan_ledger(folder / SEARCH)
+    report.unchecked.remove(SEARCH)
+    report.faults += [Fault(f"{SEARCH}/{LEDGER}", f"line {line} is damaged", REPEAT) for line in scan.damaged]
+    for name, entry in scan.further.items():
+        if not is_safe(folder / SEARCH, name):
+            report.unchecked.append(f"{SEARCH}/{name}")
+        elif fault := describe_damage(folder / SEARCH, entry):
+            report.faults.append(Fault(f"{SEARCH}/{name}", fault, REPEAT))
+        else:
+            report.files += 1
 
 
 def _check_further(folder: Path, entries: Mapping[str, LedgerEntry], report: Report) -> None:
@@ -232,7 +249,8 @@ def _check_design(folder: Path, scan: Scan, intact: set[str], report: Report, ad
     """Compare a folder's files with its design, and add missing or unrelated files to the report."""
     entries = scan.entries
     origin = _read_origin(folder, entries)
-    if origin is None and not report.being_written:
+    is_searching = has_search(folder) and not entries
+    if origin is None and not (report.being_written or is_searching):
         report.faults += [
             Fault(name, "is missing, so the design is unknown", advice.repair(name))
             for name in (STUDY_FILE, PROVENANCE)

@@ -10,7 +10,7 @@ from environment.errors import BadInput
 from experiments.running.plan import REUSE_KEY
 from experiments.storage.checksums import scan_ledger
 from experiments.storage.folder import read_provenance
-from experiments.storage.layout import LEDGER, is_shard
+from experiments.storage.layout import LEDGER, SEARCH, is_shard
 from experiments.storage.resume import earlier_shards
 
 
@@ -19,8 +19,10 @@ def count_kept_runs(folder: Path) -> int:
     count = 0
     for ledger in folder.rglob(LEDGER):
         with suppress(BadInput, OSError):  # a user's file or folder of that name
-            entries = scan_ledger(ledger.parent).entries
-            count += sum(entry["rows"] for name, entry in entries.items() if is_shard(name))
+            scan = scan_ledger(ledger.parent)
+            count += sum(entry["rows"] for name, entry in scan.entries.items() if is_shard(name))
+            if ledger.parent.name == SEARCH:
+                count += sum(entry["rows"] for entry in scan.further.values())
     return count
 
 

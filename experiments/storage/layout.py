@@ -63,6 +63,8 @@ SET_FOLDERS = ("assumption-sets-before", "assumption-sets-after")
 END_FOLDERS = ("assumption-ends-before", "assumption-ends-after")
 VARIED_FOLDERS = (*SET_FOLDERS, *END_FOLDERS)
 """Subfolders of `CHANGED` that repeat the what-if under other assumptions. They are results folders without tables."""
+SEARCH, GOAL = "search", "goal.json"
+"""Subfolder with the search of ``design`` (`search_folder`), and the file whose checksum marks it."""
 SHARD_FOLDERS = (RUNS, BASELINES)
 SUBFOLDERS = (TEMPORARY, *SHARD_FOLDERS, FAILURES, QUARANTINE, EARLIER, PARTS, "figures")
 

@@ -12,7 +12,7 @@ PARTS = "analysis.results.study."
 """The package of the base classes whose examples run with those of `Results`."""
 NAMES = ["ceasefire", *ceasefire.__all__]
 QUICK = {"BadInput", "CeasefireError", "Framework", "Run", "Study", "build", "main", "run"}
-EXTRAS = {"design": "pymoo", "DesignResult": "pymoo", "learn": "cma", "LearningResult": "cma"}
+EXTRAS = {"learn": "cma", "LearningResult": "cma"}
 """The optional library that an example needs."""
 
 

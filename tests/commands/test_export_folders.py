@@ -41,7 +41,6 @@ EXPORTS = {
     "validate events": "validate --events events.csv --from 2025-06-15 --runs 20 --draws 0 --workers 1 --out {}",
     "solve": f"solve --framework plan --framework ad-hoc --runs 2 {SMALL_SOLUTION} --out {{}}",
     "learn": "learn --generations 0 --runs 4 --set days=10 --workers 1 --out {}",
-    "design": "design --budget 2 --draws 0 --tiers 1 --objectives exploitability,war --workers 1 --out {}",
     "calibrate": "calibrate --sets 60 --unseen 20 --draws 50 --workers 1 --out {}",
     "findings": "findings --stored --out {}/page.md",
 }

@@ -69,17 +69,11 @@ def test_the_log_may_not_be_the_resumed_game_under_any_name(kind):
         "talks --scenario world.toml --log world.toml",
         "play --seat usa --framework mine.toml --log mine.toml",
         "validate --events course.csv --from 2025-06-15 --out .",
-        pytest.param(
-            "design --simulated --scenario best.toml --out .", marks=pytest.mark.slow
-        ),  # needs an extra
     ],
 )
 def test_an_output_may_not_be_a_file_that_is_read(command):
-    if command.startswith("design"):
-        pytest.importorskip("pymoo")
     Framework.load("ad-hoc").save("mine.toml")
-    for name in ("world.toml", "best.toml"):
-        Path(name).write_bytes(b"set.reliability = 0.5\n")
+    Path("world.toml").write_bytes(b"set.reliability = 0.5\n")
     Path("with-agent.toml").write_bytes(b'set.rules.russia = "own.py:Own"\n')
     Path("own.py").write_bytes(AGENT.encode())
     Path("policy.npz").write_bytes(b"a policy")

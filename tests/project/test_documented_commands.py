@@ -48,7 +48,7 @@ SMALL = {
     "outlook": "--day 2 --major-attacks 0 --days 5 --runs 120 --workers 1",
     "validate": "--runs 2 --workers 1",
     "solve": f"--runs 0 {SMALL_SOLUTION}",
-    "design": "--simulated --objectives violence,war --budget 2 --draws 0 --runs 2 --workers 1 --set scenario.days=5",
+    "design": "--days 5 --runs 40 --draws 0 --workers 1",
     "learn": "--generations 0 --runs 40 --workers 1 --set scenario.days=5",
 }
 """Options that make each command cheap. They override the documented ones."""

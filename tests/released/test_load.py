@@ -25,6 +25,7 @@ KINDS = {
     "copied": "ChangeResults",
     "two-frameworks": "ChangeResults",
     "coalition": "ChangeResults",
+    "design": "DesignResult",
     "sobol": "SampledResults",
     "pressure": "TalksResults",
     "talks": "TalksResults",
@@ -40,6 +41,7 @@ ESTIMATES = {
     "two-frameworks": ("survival", [0.8975, 0.8442, 0.8432, 0.8420]),
     "treaty": ("survival", [0.790676, 0.842942, 0.790739, 0.893748]),
     "coalition": ("survival", [0.844942, 0.842877]),
+    "design": ("survival", [0.833002, 0.883750, 0.826136, 0.877368]),
     "pressure": ("agreed_line", [0, 0.5, 0.25, 0.166667, 0, 0, 0.75, 0.333333]),
 }
 """What the release that wrote each folder answered about it."""
@@ -70,6 +72,17 @@ def test_a_stored_folder_opens_unchanged_with_the_shared_interface_and_pickles(n
         quantity, expected = ESTIMATES[name]
         assert copy.about(quantity).tidy()["estimate"].tolist() == pytest.approx(expected, abs=1e-4)
     assert contents(folder) == before
+
+
+@pytest.mark.slow
+def test_a_stored_design_keeps_its_choice_and_its_runs_under_other_assumptions(tmp_path):
+    folder = unpacked("design", tmp_path)
+    result = ceasefire.load(folder)
+    assert result.settings == {"framework.tier_2": "kept", "framework.tier_3.decision": "each"}
+    assert "about 21% of 10 sets" in result.answer().warnings[1]
+    assert ceasefire.Framework.load(folder / "best.toml").to_dict() == result.proposed.to_dict()
+    assert ceasefire.Study.load(folder / "choice.toml").settings == result.settings
+    assert "match their checksums" in printed("verify", str(folder))
 
 
 @pytest.mark.slow

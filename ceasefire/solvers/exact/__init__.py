@@ -8,8 +8,5 @@ horizon.
   an ordinary tick, so it stays valid.
 - The solver and the engines share one state key (R33, `agents/reasoning/policy.py`), and the solver asks the agents who
   responds.
-- The framework search uses the core, with one opportunity value and one slow state. That problem is ten times smaller,
-  and within 1% for the plan. `required_strength` and `expected_hours` stay fixed, because they cost the responders
-  nothing.
 - Every responding state sends combat forces, since a choice of support would multiply each call's outcomes.
 """

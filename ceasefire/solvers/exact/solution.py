@@ -10,7 +10,7 @@ from numpy.typing import NDArray
 
 from agents.reasoning.policy import SolvedPolicy
 from ceasefire.solvers.exact.iteration import IterationResult, Policy, iterate
-from ceasefire.solvers.exact.joint import COMPONENTS, Joint, Side, build
+from ceasefire.solvers.exact.joint import Joint, Side, build
 from environment.engine.compiled_scenario import World
 from environment.errors import BadInput
 from environment.parties import Responder
@@ -19,8 +19,6 @@ TOLERANCE = 0.0002
 """Default error tolerance of the solver, as a fraction of the value of shelling that meets no response."""
 LEAST = 0.2  # units of utility
 COARSER = 5.0
-OUTCOME_TOLERANCES = {"violence": 0.004, "war": 0.00004, "cost": 0.002}
-"""Error tolerances for the policy's violence (line-days), risk of war and cost (units of effort)."""
 
 
 @dataclass(frozen=True)
@@ -90,23 +88,6 @@ def _tolerance(joint: Joint) -> float:
     best = max(float(side.values.max()) for side in joint.sides)
     flow = max(0.0, best * level["gain"][2] - level["loss"][2]) * 24.0 * 365.0
     return max(LEAST, float(TOLERANCE * flow / joint.world.p.payoff_discount_per_year))
-
-
-def policy_outcomes(solution: Solution) -> dict[str, tuple[float, float, float]]:
-    """Return the discounted violence, risk of direct war and responders' cost under the optimal policy.
-
-    Returns
-    -------
-    dict
-        ``violence`` (line-days a year), ``war`` (chance of direct war before a time that is exponential with the rate
-        of discount), ``cost`` (units of effort a year), each with its bounds.
-    """
-    components = {}
-    for number, name in enumerate(COMPONENTS[1:], 1):
-        worth = iterate(solution.joint, OUTCOME_TOLERANCES[name], solution.result.policy, number)
-        scale = 1.0 if name == "war" else solution.rate
-        components[name] = (worth.value * scale, worth.low * scale, worth.high * scale)
-    return components
 
 
 type Ints = NDArray[np.int64]

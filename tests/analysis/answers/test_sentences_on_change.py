@@ -2,21 +2,12 @@
 
 from __future__ import annotations
 
-from types import SimpleNamespace
-
 from analysis.one_run.shortfall import share_below
 from ceasefire.page.article import texts
-from ceasefire.solvers.design.wording import gains
 
 
 def test_a_shortfall_reads_as_less_than_what_is_required():
     assert [share_below(share, 0.5) for share in (0.42, 0.497, 0.4996)] == ["42%", "49.7%", "49.96%"]
-
-
-def test_an_objective_is_said_to_change_only_if_its_printed_value_does():
-    before, same, lower = (SimpleNamespace(exploitability=value) for value in (20.0, 19.99999, 10.0))
-    assert "from" not in gains(["exploitability"], before, same, {"exploitability": "gain"})
-    assert "from 20.0 to 10.0" in gains(["exploitability"], before, lower, {"exploitability": "gain"})
 
 
 def test_the_web_app_claims_no_invisible_difference():

@@ -2,7 +2,6 @@
 
 import html
 import json
-from dataclasses import replace
 
 import pytest
 from matplotlib.text import Text
@@ -219,14 +218,3 @@ def test_the_remedy_for_an_early_expiry_leaves_ukraine_acting(tmp_path, monkeypa
     assert late_tiers({TERM: 10, "model_version": 11}) == 0
     assert late_tiers({TERM: 10, "model_version": 11, "entry.partners_only": 1}) > 0
     assert late_tiers({TERM: 10}) > 0
-
-
-@pytest.mark.slow
-def test_a_proposal_of_design_warns(monkeypatch):
-    pytest.importorskip("pymoo")
-    size = {"budget": 2, "draws": 0, "runs": 2, "days": 30, "workers": 1}
-    result = ceasefire.design(simulated=True, settings={"tripwire.in_war": 0}, progress=False, **size)
-    for name, expected in (("multi-tier", False), ("forward-tripwire", True)):
-        monkeypatch.setattr(type(result.search), "proposed", frameworks.load(name))
-        found = replace(result, search=replace(result.search, improvement=None))
-        assert has(FORCE_ON_LINE.brief, found) == has(FORCE_ON_LINE, found.details()) == expected

@@ -15,7 +15,7 @@ from ceasefire.commands.sweep import sweep_command
 from environment.errors import BadInput
 from environment.parameters import level_names, schema
 from experiments.designs import sampling
-from experiments.designs.sampling import Sample, draw, prior_draws, signed, uncertain
+from experiments.designs.sampling import Sample, draw, signed, uncertain
 from experiments.designs.study import Study, load_study, override, parse_study
 from experiments.designs.toml_text import study_toml
 from experiments.storage.integrity import inspect_folder
@@ -84,6 +84,11 @@ def test_other_points_than_those_of_the_stored_study_are_refused():
     study = study_of({"method": "sobol", "size": 4, "keys": KEYS, "digest": "0" * 64})
     with pytest.raises(BadInput, match=r"sample.digest.*points.csv"):
         design_of(study)
+
+
+def prior_draws(size, seed):
+    spans = {key: (schema()[key].low, schema()[key].high) for key in uncertain()}
+    return draw(Sample(method="latin-hypercube", size=size, keys=spans, seed=seed)).points
 
 
 def test_levels_of_the_ladder_keep_their_order():

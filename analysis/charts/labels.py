@@ -13,7 +13,6 @@ from analysis.charts.colours import GREY
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
-    from matplotlib.figure import Figure
     from matplotlib.text import Annotation
     from matplotlib.transforms import BboxBase
     from numpy.typing import NDArray
@@ -45,14 +44,14 @@ class _Placement(NamedTuple):
 
 
 def place_labels(
-    figure: Figure, axes: Axes, places: NDArray[np.float64], names: Sequence[str], marks: NDArray[np.float64]
+    axes: Axes, places: NDArray[np.float64], names: Sequence[str], marks: NDArray[np.float64]
 ) -> list[BboxBase]:
     """Label markers greedily, choosing for each label the position with the least overlap.
 
     Parameters
     ----------
-    figure, axes
-        The figure and its axes, whose limits must already be set.
+    axes
+        The axes, whose limits must already be set.
     places
         (n, 2) data coordinates of the markers to label.
     names
@@ -65,6 +64,8 @@ def place_labels(
     list
         The labels' bounding boxes in pixels, starting with that of the lowest marker.
     """
+    figure = axes.get_figure(root=True)
+    assert figure
     figure.draw_without_rendering()
     half, room = MARK * figure.dpi / 72.0, axes.get_window_extent()
     squares = [_square(axes.transData.transform(mark), half) for mark in marks]

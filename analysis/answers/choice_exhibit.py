@@ -1,0 +1,376 @@
+"""Build the exhibit of a choice: the frontier, what each term adds, and how it fares under other assumptions."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, fields, replace
+from functools import cached_property
+
+from analysis.answers.choice_options import ReportedOptions, Standing, bound_words
+from analysis.answers.exhibit import Exhibit
+from analysis.answers.exhibit_notes import exhibit_of
+from analysis.answers.exhibit_table import Column, ExhibitTable, Row
+from analysis.answers.number_rows import PERCENT, NumberRow
+from analysis.answers.other_outcomes import CasePair, OtherOutcomes
+from analysis.answers.patterns import Pattern, change_line
+from analysis.estimation.choice import FINALISTS
+from analysis.estimation.choice_over_sets import ChoiceOverSets
+from analysis.estimation.goal import Limit
+from analysis.estimation.verdicts import Difference
+from analysis.wording.notes import Note, Rank
+from analysis.wording.number_format import NumberFormat
+from environment.support.formatting import MISSING, counted, filled, format_percent, listed
+from experiments.designs.option_studies import REFERENCE
+
+QUESTION = "What should we choose?"
+HEAD_LETTERS = 22
+MOST_COLUMNS = 2
+NOTABLE_BREACH = 0.05
+"""The share of sets of assumptions from which breaking a limit is a warning."""
+BELIEF = Note("Russia believes the terms, and any gain from them rests on that.", Rank.BASIS)
+CONSENT = "Whether Russia would consent to these terms is not modelled."
+NOT_TRIED = "The choice was not tried under other assumptions."
+
+
+@dataclass(frozen=True, kw_only=True)
+class ChoiceExhibit(Exhibit):
+    """An exhibit with a second table, of the `terms` of the choice. Its first row has the headings."""
+
+    terms: Sequence[Sequence[str]] = ()
+
+    @property
+    def tables(self) -> list[Sequence[Sequence[str]]]:
+        """The options, and then the terms."""
+        return [*super().tables, *filter(None, [self.terms])]
+
+
+class ChoiceAnswer:
+    """The parts of the exhibit about some `options`. `over_sets` is None if no other assumptions were tried."""
+
+    def __init__(self, options: ReportedOptions, over_sets: ChoiceOverSets | None) -> None:
+        self.options, self._over_sets = options, over_sets
+        self._goal, self._outcome, self._choice = options.goal, options.outcome, options.choice
+        self._measure = options.gains.measure
+
+    def _from_reference(self, point: int) -> Difference:
+        return self.options.difference(point, REFERENCE, comparisons=len(self.options.frontier) - 1)
+
+    @cached_property
+    def numbers(self) -> NumberFormat:
+        """The format of the quantity to improve."""
+        levels = {point: self.options.gain(point).value for point in self.options.frontier}
+        apart = []
+        if self._choice and self._from_reference(self._choice).is_change:
+            apart.append((levels[REFERENCE], levels[self._choice]))
+        return NumberFormat.of(self._measure.unit, levels.values(), apart)
+
+    @property
+    def results(self) -> list[str]:
+        """The lines of the result."""
+        options, choice = self.options, self._choice
+        count = counted(self._outcome.options, "option")
+        reference_level = Pattern.LEVEL.line(
+            case=options.reference_name,
+            quantity=self._measure.noun,
+            level=self.numbers.with_unit(options.gain(REFERENCE).value),
+        )
+        if choice is None:
+            return [Pattern.NO_CHOICE.line(options=count, limits=options.limits_in_words), reference_level]
+        choice_line = Pattern.CHOICE.line(
+            limits=options.limits_in_words,
+            options=count,
+            choice=f"{options.letters[choice]} ({options.description(choice)})",
+        )
+        if choice == REFERENCE:
+            return [choice_line, reference_level]
+        change = change_line(
+            setting="the terms",
+            values=(options.reference_name, "the choice"),
+            quantity=self._measure.noun,
+            levels=(options.gain(REFERENCE).value, options.gain(choice).value),
+            difference=self._from_reference(choice),
+            numbers=self.numbers,
+            others={self._limit_head(limit): bound_words(limit) for limit in self._goal.limits},
+        )
+        return [change, choice_line, self._assumptions_line()]
+
+    def _assumptions_line(self) -> str:
+        if not self._over_sets:
+            return ""
+        effect = self._over_sets.against(REFERENCE).effect
+        numbers = self.numbers.telling_apart([(effect.p05, effect.p95)])
+        return Pattern.ASSUMPTIONS.line(
+            count=f"{self._outcome.assumptions:,}",
+            difference=numbers.difference_with_unit(effect.value),
+            span=numbers.span(effect.p05, effect.p95),
+        )
+
+    def _limit_head(self, limit: Limit) -> str:
+        measure = self.options.risks(limit).measure
+        return measure.label if measure.unit == PERCENT else measure.axis
+
+    def _risk_column(self, limit: Limit, points: Sequence[int], suffix: str = "") -> Column:
+        numbers = self.options.risk_numbers(limit)
+        cells = [numbers.level(self.options.risk(limit, point).value) for point in points]
+        return Column(self._limit_head(limit) + suffix, cells)
+
+    @cached_property
+    def table(self) -> ExhibitTable:
+        """The frontier, with the reference and the choice."""
+        options, rows = self.options, []
+        for point in options.frontier:
+            remark = options.remark(point)
+            label = f"{options.label(point)} ({remark})" if remark else options.label(point)
+            difference = None if point == REFERENCE else self._from_reference(point)
+            rows.append(Row(label, options.gain(point).value, difference))
+        return ExhibitTable(
+            case_head="option",
+            level_head=self._measure.label if self._measure.unit == PERCENT else self._measure.axis,
+            numbers=self.numbers,
+            cases=rows,
+            further=[
+                self._risk_column(limit, options.frontier) for limit in self._goal.limits[:MOST_COLUMNS]
+            ],
+            has_ranges=options.experiment.facts.shows_sets,
+        )
+
+    @cached_property
+    def _term_gains(self) -> dict[str, Difference]:
+        """What each term adds to the rest of the choice, by factor."""
+        undone = self._outcome.undone
+        return {key: self.options.difference(self._choice or 0, undone[key], len(undone)) for key in undone}
+
+    @cached_property
+    def _term_gains_elsewhere(self) -> dict[str, Difference]:
+        """The same under other assumptions, for the terms without which the choice was run there."""
+        if not self._over_sets:
+            return {}
+        tested = {key: point for key, point in self._outcome.undone.items() if point in self._outcome.tested}
+        effects = {key: self._over_sets.against(point).effect.monte_carlo for key, point in tested.items()}
+        return {
+            key: Difference(effects[key].corrected(len(tested)), self._term_gains[key].small)
+            for key in tested
+        }
+
+    def _term(self, factor: str) -> str:
+        return self.options.term(self._choice or 0, factor)
+
+    def _terms_table(self) -> list[list[str]]:
+        """Return the headings and the rows of the table of terms; empty if the choice has none."""
+        undone = self._outcome.undone
+        if not undone:
+            return []
+        here, elsewhere = self._term_gains, self._term_gains_elsewhere
+        rows = [Row("", 0.0, difference) for difference in (*here.values(), *elsewhere.values())]
+        both = ExhibitTable(
+            case_head="", level_head="", numbers=self._term_numbers, cases=rows, has_ranges=False
+        )
+        cells = iter(row[-1] or MISSING for row in both.rows)
+        unit = ", points" if self.numbers.is_in_points else ""
+        columns = [Column(f"it adds{unit}\n(95% interval)", [next(cells) for _ in here])]
+        if elsewhere:
+            other_cells = [next(cells) if key in elsewhere else "not run" for key in undone]
+            columns.append(Column("under other\nassumptions", other_cells))
+        risks = self._risk_column(self._goal.limits[0], [*undone.values()], " without it")
+        columns.append(risks._replace(head=filled(risks.head, HEAD_LETTERS)))
+        names = Column("term of the choice", [self._term(key) for key in undone])
+        return [
+            list(row) for row in zip(*([each.head, *each.cells] for each in (names, *columns)), strict=True)
+        ]
+
+    @property
+    def _term_numbers(self) -> NumberFormat:
+        return NumberFormat.of(
+            self._measure.unit, [each.estimate.value for each in self._term_gains.values()]
+        )
+
+    @cached_property
+    def _leads(self) -> dict[int, Difference]:
+        """By how much the choice is better than each other option, as a gain."""
+        others = [point for point in self.options.points if point != self._choice]
+        leads = {point: self.options.difference(self._choice or 0, point, len(others)) for point in others}
+        return {
+            point: lead._replace(estimate=lead.estimate.times(self._goal.sign))
+            for point, lead in leads.items()
+        }
+
+    def _is_better(self, point: int) -> bool:
+        return self._leads[point].is_change and self._leads[point].estimate.value < 0
+
+    @property
+    def about_as_good(self) -> list[int]:
+        """The options that seem within the limits, and over which the choice's lead may be too small to matter."""
+        if self._choice is None:
+            return []
+        close = (point for point, lead in self._leads.items() if lead.estimate.low <= lead.small.size)
+        return [point for point in close if self.options.seems_within(point) and not self._is_better(point)]
+
+    def _as_change(self, point: int) -> str:
+        """Return an option as a change to the choice, or by its letter if it has one."""
+        if point in self.options.letters:
+            return self.options.letters[point]
+        return f"the choice with {listed([f'“{term}”' for term in self.options.terms(point, self._choice)])}"
+
+    def _rival_notes(self) -> Iterator[str]:
+        """Yield what the other options say about the choice, or about the lack of one."""
+        options = self.options
+        if self._choice is None:
+            open_points = [
+                point for point in options.frontier if options.standing(point) is not Standing.OVER
+            ]
+            if open_points:
+                names = listed([*map(self._as_change, open_points)], "or")
+                yield f"More runs may show that {names} is within the limit."
+            return
+        if close := self.about_as_good:
+            yield f"These may be about as good: {'; '.join(map(self._as_change, close))}."
+        better = [point for point in self._leads if self._is_better(point)]
+        if doubtful := [point for point in better if options.standing(point) is not Standing.OVER]:
+            names = "; ".join(map(self._as_change, doubtful))
+            yield f"These do better, but the search did not show that they are within the limit: {names}."
+        if not better and self._outcome.options > 1 and len(self._goal.limits) == 1:
+            yield "A looser limit would add nothing clear."
+
+    def _limit_notes(self) -> Iterator[Note]:
+        """Yield any doubt that the choice is within its limits, in the fresh runs and under other assumptions."""
+        choice, options = self._choice, self.options
+        if choice is None:
+            return
+        if options.standing(choice) is Standing.OVER or not options.seems_within(choice):
+            yield Note(
+                "The choice was within the limit in the search, but the fresh runs put it over.", Rank.WARNING
+            )
+        elif options.standing(choice) is Standing.UNCLEAR:
+            yield Note(
+                "The choice is close to the limit, which its 95% interval in the fresh runs includes.",
+                Rank.CAVEAT,
+            )
+        for limit in self._goal.limits if self._over_sets else ():
+            yield self._breach_note(limit)
+
+    def _breach_note(self, limit: Limit) -> Note:
+        assert self._over_sets and self._choice is not None
+        share, before = (self._over_sets.share_over(limit, point) for point in (self._choice, REFERENCE))
+        name = (
+            f"the limit on {self.options.risks(limit).measure.noun}" if self._goal.limits[1:] else "the limit"
+        )
+        text = (
+            f"Under other assumptions, the choice breaks {name} in about {format_percent(share.value, 0)} "
+            f"of {self._over_sets.sets:,} sets"
+        )
+        against = (
+            f" ({self.options.reference_name}: {format_percent(before.value, 0)})" if self._choice else ""
+        )
+        return Note(f"{text}{against}.", Rank.WARNING if share.value >= NOTABLE_BREACH else Rank.CAVEAT)
+
+    def _assumption_notes(self) -> Iterator[str]:
+        """Yield the terms that add nothing clear under other assumptions, and what knowing these would be worth."""
+        if not self._over_sets:
+            if self._choice is not None:
+                yield NOT_TRIED
+            return
+        idle = [
+            f"“{self._term(key)}”"
+            for key, gain in self._term_gains_elsewhere.items()
+            if not (gain.is_change and self._goal.sign * gain.estimate.value > 0)
+        ]
+        if idle:
+            yield f"Under other assumptions, nothing clear is added by {listed(idle, 'or')}."
+        if rivals := len(self._outcome.tested) - 1:
+            low, high = self._over_sets.regret()
+            numbers = NumberFormat.of(self._measure.unit, [high])
+            unit = " points" if numbers.is_in_points else numbers.unit
+            yield (
+                f"Switching in each set to the best of {counted(rivals, 'rival')} would gain "
+                f"{numbers.number(low)} to {numbers.number(high)}{unit} on average."
+            )
+
+    def _term_notes(self) -> list[str]:
+        """Return what the model assumes about a treaty's terms, if the options differ in any."""
+        keys = {key for point in self.options.points for key in self.options.settings(point)}
+        has_terms = any(key.partition(".")[0] in ("framework", "troops") for key in keys)
+        return [BELIEF, CONSENT] if has_terms and self._choice is not None else []
+
+    def _method_note(self) -> Note:
+        return Note(
+            f"A search of {self._outcome.runs:,} runs narrowed the options to at most {FINALISTS}, and chose the best "
+            "whose simultaneous 97.5% bound is within the limit. Only fresh runs are reported. Options are ordered by "
+            "the limited quantity. A term adds the difference between the choice and the choice without it.",
+            Rank.METHOD,
+        )
+
+    def _also(self) -> list[str]:
+        """Return the limited quantities that have no column, and other outcomes that the choice clearly changes."""
+        if self._choice is None:
+            return []
+        options, lines = self.options, []
+        for limit in self._goal.limits[MOST_COLUMNS:]:
+            level = options.risk_numbers(limit).with_unit(options.risk(limit, self._choice).value)
+            lines.append(
+                Pattern.LEVEL.line(case="the choice", quantity=options.risks(limit).measure.noun, level=level)
+            )
+        if self._choice == REFERENCE:
+            return lines
+        pair = CasePair([options.places[REFERENCE]], [options.places[self._choice]])
+        return [*lines, *OtherOutcomes(options.experiment, self._goal.measures, [pair]).lines()]
+
+    def number_rows(self) -> Iterator[NumberRow]:
+        """Yield the numbers of ``answer.csv``."""
+        options, measure = self.options, self._measure
+        for point in options.points:
+            case = {"option": options.description(point), "chosen": point == self._choice}
+            yield NumberRow.level(case, measure, options.gain(point))
+            for limit in self._goal.limits:
+                yield NumberRow.level(case, options.risks(limit).measure, options.risk(limit, point))
+            if point in options.frontier and point != REFERENCE:
+                change = self._from_reference(point).estimate
+                row = NumberRow.change(case, measure, change, options.description(REFERENCE))
+                yield row._replace(estimate=change)
+        if self._choice is None:
+            return
+        case = {"option": options.description(self._choice), "chosen": True}
+        varied = {"assumptions": "varied"}
+        for gains, where in ((self._term_gains, {}), (self._term_gains_elsewhere, varied)):
+            for key, gain in gains.items():
+                without = options.description(self._outcome.undone[key])
+                yield NumberRow.change(
+                    case | {"term": self._term(key)} | where, measure, gain.estimate, without
+                )
+        if self._over_sets:
+            effect = self._over_sets.against(REFERENCE).effect
+            row = NumberRow.change(case | varied, measure, effect, options.description(REFERENCE))
+            yield row._replace(estimate=effect)
+            for point in dict.fromkeys([self._choice, REFERENCE]):
+                case = {"option": options.description(point), "chosen": point == self._choice} | varied
+                for limit in self._goal.limits:
+                    name = f"share of sets over the limit on {options.risks(limit).measure.noun}"
+                    yield NumberRow(case, name, PERCENT, self._over_sets.share_over(limit, point))
+
+    @property
+    def chart_source(self) -> str:
+        """What a chart says about its bars and its runs."""
+        return f"Bars are 95% intervals of simulation noise ({self.options.experiment.facts.size})."
+
+    def exhibit(self) -> ChoiceExhibit:
+        """Return the whole exhibit."""
+        options = self.options
+        factorials = [options.gains, *map(options.risks, self._goal.limits)]
+        usual = exhibit_of(
+            options.experiment,
+            *factorials,
+            question=QUESTION,
+            results=self.results,
+            table=self.table,
+            also=self._also(),
+        )
+        own_notes = [
+            *self._limit_notes(),
+            *self._rival_notes(),
+            *self._assumption_notes(),
+            *self._term_notes(),
+        ]
+        own = Exhibit(question=QUESTION, results=self.results).with_notes([*own_notes, self._method_note()])
+        lists = ("warnings", "rests_on", "caveats", "method")
+        both = replace(usual, **{name: [*getattr(own, name), *getattr(usual, name)] for name in lists})
+        parts = {each.name: getattr(both, each.name) for each in fields(both)}
+        return ChoiceExhibit(**parts | {"numbers": self.number_rows}, terms=self._terms_table())

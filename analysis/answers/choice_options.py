@@ -1,0 +1,156 @@
+"""The options that a choice reports, with their names and their estimates from fresh runs."""
+
+from __future__ import annotations
+
+from enum import Enum
+from functools import cached_property
+from string import ascii_uppercase
+
+from analysis.answers.asking.experiment import Experiment
+from analysis.estimation.effects.factorial import Factorial, Place
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.goal import Goal, Limit
+from analysis.estimation.verdicts import Difference
+from analysis.wording.number_format import NumberFormat
+from analysis.wording.setting_words import setting_label, value_name
+from environment.frameworks.names import PLAN
+from environment.support.formatting import exact, listed
+from experiments.designs.option_studies import REFERENCE
+from experiments.storage.search_folder import Outcome
+
+THE_PLAN, FIRST_OPTION = "the plan", "the first option"
+
+
+class Standing(Enum):
+    """Where the 95% intervals of an option lie."""
+
+    WITHIN = ""
+    UNCLEAR = "may be over the limit"
+    OVER = "over the limit"
+
+
+class ReportedOptions:
+    """The design points of an `experiment` as options. `gains` is the quantity that the `goal` improves."""
+
+    def __init__(self, experiment: Experiment, goal: Goal, outcome: Outcome) -> None:
+        self.experiment, self.goal, self.outcome = experiment, goal, outcome
+        self.choice = outcome.choice
+        self._study = experiment.facts.study
+        self._rows = self._study.rows()
+        self.places: dict[int, Place] = {cell.point: place for place, cell in experiment.layout.cells.items()}
+        self.gains = experiment.factorial(goal.measure.name)
+        self._risks = {limit.measure.name: experiment.factorial(limit.measure.name) for limit in goal.limits}
+
+    @property
+    def points(self) -> range:
+        """All options."""
+        return range(len(self._rows))
+
+    def risks(self, limit: Limit) -> Factorial:
+        """Return the quantity of a limit."""
+        return self._risks[limit.measure.name]
+
+    def gain(self, point: int) -> Estimate:
+        """Return the quantity to improve."""
+        return self.gains.estimate(self.places[point])
+
+    def risk(self, limit: Limit, point: int) -> Estimate:
+        """Return the quantity of a limit."""
+        return self.risks(limit).estimate(self.places[point])
+
+    def difference(self, point: int, other: int, comparisons: int) -> Difference:
+        """Return the quantity to improve under one option minus that under another, as one of several comparisons."""
+        end, start = [self.places[point]], [self.places[other]]
+        return Difference(self.gains.simultaneous(end, start, comparisons), self.gains.small_amount(start))
+
+    def seems_within(self, point: int) -> bool:
+        """Return whether the estimates of an option are within all limits."""
+        return all(limit.excess(self.risk(limit, point).value) <= 0 for limit in self.goal.limits)
+
+    def standing(self, point: int) -> Standing:
+        """Return whether an option is clearly within all limits, or clearly over one."""
+        ends = [
+            [limit.excess(end) for end in self.risk(limit, point).bounds(over_sets=False)]
+            for limit in self.goal.limits
+        ]
+        if any(first > 0 and second > 0 for first, second in ends):
+            return Standing.OVER
+        return (
+            Standing.WITHIN if all(first <= 0 and second <= 0 for first, second in ends) else Standing.UNCLEAR
+        )
+
+    def risk_numbers(self, limit: Limit) -> NumberFormat:
+        """Return the format of a limited quantity, in which no option of the `frontier` reads like the limit."""
+        levels = [self.risk(limit, point).value for point in self.frontier]
+        return NumberFormat.of(limit.measure.unit, levels, [(level, limit.value) for level in levels])
+
+    @cached_property
+    def frontier(self) -> list[int]:
+        """The steps, the reference and the choice, from the best to the worst value of the first limited quantity."""
+        chosen = [] if self.choice is None else [self.choice]
+        limit = self.goal.limits[0]
+        points = dict.fromkeys([REFERENCE, *chosen, *self.outcome.steps])
+        return sorted(points, key=lambda point: limit.excess(self.risk(limit, point).value))
+
+    def terms(self, point: int, other: int | None = None) -> list[str]:
+        """Return an option's values in words: all of them, or those in which it differs from an `other` option."""
+        row = self._rows[point]
+        factors = [key for key in row if other is None or row[key] != self._rows[other][key]]
+        return [self.term(point, factor) for factor in factors]
+
+    def term(self, point: int, factor: str) -> str:
+        """Return an option's value of one factor in words."""
+        value = self._rows[point][factor]
+        if factor in self._study.named:
+            return str(value)
+        if factor == "framework":
+            return self.experiment.facts.subject(point)
+        key = next(iter(self._study.together.get(factor, [factor])))
+        return f"{setting_label(key)}: {value_name(key, value)}"
+
+    def settings(self, point: int) -> dict[str, object]:
+        """Return the settings that an option stands for."""
+        meanings = (self._study.meant(factor, value) for factor, value in self._rows[point].items())
+        return {key: value for meaning in meanings for key, value in meaning.items()}
+
+    @cached_property
+    def reference_name(self) -> str:
+        """The reference in a sentence."""
+        is_plan = self._study.framework == PLAN and self.settings(REFERENCE) in ({}, {"framework": PLAN})
+        return THE_PLAN if is_plan else FIRST_OPTION
+
+    def description(self, point: int) -> str:
+        """Return an option in full: by its changes to the plan if that is the reference, or else by all its values."""
+        if self.reference_name != THE_PLAN:
+            return "; ".join(self.terms(point))
+        return "; ".join(self.terms(point, REFERENCE)) or THE_PLAN
+
+    @cached_property
+    def letters(self) -> dict[int, str]:
+        """The letter of each option of the `frontier`."""
+        return dict(zip(self.frontier, ascii_uppercase, strict=False))
+
+    def label(self, point: int) -> str:
+        """Return an option of the `frontier` with its letter, as a change to an earlier one if that is shorter."""
+        words = self.description(point)
+        for earlier in self.frontier[: self.frontier.index(point)]:
+            shorter = "; ".join([f"as {self.letters[earlier]}", *self.terms(point, earlier)])
+            words = min(words, shorter, key=len)
+        return f"{self.letters[point]}: {words}"
+
+    def remark(self, point: int) -> str:
+        """Return whether an option is chosen or over a limit; empty for any other."""
+        return "chosen" if point == self.choice else self.standing(point).value
+
+    @property
+    def limits_in_words(self) -> str:
+        """All limits as a phrase: "the yearly risk of direct war at most 1%"."""
+        return listed(
+            [f"{self.risks(limit).measure.noun} {bound_words(limit)}" for limit in self.goal.limits]
+        )
+
+
+def bound_words(limit: Limit) -> str:
+    """Return a limit without its quantity: "at most 1%"."""
+    number = exact(round(limit.measure.scale * limit.value, 10))
+    return f"at {'most' if limit.sign > 0 else 'least'} {number}{limit.measure.unit}"

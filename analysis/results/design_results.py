@@ -1,0 +1,202 @@
+"""The result of `ceasefire.design`: a sweep of the reported options, with the search that chose among them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import tomli_w
+
+from analysis.answers.choice_exhibit import CONSENT, ChoiceAnswer, ChoiceExhibit
+from analysis.answers.choice_options import ReportedOptions
+from analysis.answers.reproduction import STUDY_FILE, Reproduction
+from analysis.estimation.choice_over_sets import ChoiceOverSets
+from analysis.estimation.goal import Goal
+from analysis.results.result import EstimateRow, Result
+from analysis.results.study_results import Results
+from analysis.storage.assumption_runs import FEWEST_SETS
+from analysis.wording.notes import ADVICE, Note
+from analysis.wording.tables import Table, caption_text
+from environment.frameworks.framework import Framework, to_mapping
+from environment.support.platforms import shell_join
+from experiments.designs.option_studies import design_again, single_option
+from experiments.designs.toml_text import study_toml
+from experiments.storage.export_folder import ExportKind, export_to
+from experiments.storage.search_folder import SearchFolder, assumptions_stage
+from experiments.sweep import scenario_at
+
+if TYPE_CHECKING:
+    import pandas as pd
+    from matplotlib.axes import Axes
+
+CHOICE_STUDY, BEST_FRAMEWORK = "choice.toml", "best.toml"
+ASK_THE_TALKS = "ceasefire sweep --vary talks.guarantee=given,negotiated --quantity agreed_deployment"
+
+
+class DesignResult(Results):
+    """The best of some options within limits. It is also the `Results` of the options that it reports.
+
+    These were run afresh, so their estimates owe nothing to having been picked.
+
+    Parameters
+    ----------
+    folder : str or Path
+        A folder that `design` wrote.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> small = dict(runs=40, days=30, draws=0, workers=1, figures=False)
+    >>> result = ceasefire.design({"troops": [10_000, 40_000]}, limit={"war_risk": 0.5}, **small)
+    >>> result.summary().columns.tolist()
+    ['survival', 'war_risk']
+    >>> list(result.settings), len(result.proposed.tiers)
+    (['troops'], 3)
+    """
+
+    file_stem = "design"
+
+    def __init__(self, folder: str | Path) -> None:
+        super().__init__(folder)
+        self.read_search()
+
+    def read_search(self) -> None:
+        """Read what the search in the results folder was asked, and what it found."""
+        search = SearchFolder(self.folder)
+        self._request, self._outcome, self._all_options = search.request(), search.outcome(), search.study()
+        self._set_runs = {point: search.stage(assumptions_stage(point)) for point in self._outcome.tested}
+
+    @cached_property
+    def _answer(self) -> ChoiceAnswer:
+        days = max(point.days for point in self.table.points.values())
+        goal = Goal.read(self._request.quantity, self._request.limits, days, self.own_outcomes)
+        over_sets = (
+            ChoiceOverSets(goal, self._set_runs, self._outcome.assumptions) if self._set_runs else None
+        )
+        options = ReportedOptions(self._experiment(), goal, self._outcome)
+        return ChoiceAnswer(options, over_sets if over_sets and over_sets.sets >= FEWEST_SETS else None)
+
+    @property
+    def settings(self) -> dict[str, Any] | None:
+        """The settings of the chosen option, such as clauses and troops; None if no option is within the limits."""
+        choice = self._outcome.choice
+        return None if choice is None else self._answer.options.settings(choice)
+
+    @property
+    def proposed(self) -> Framework | None:
+        """The clauses of the chosen option, without its other `settings`; None if no option is within the limits."""
+        if self._outcome.choice is None:
+            return None
+        chosen = scenario_at(self.study, self._outcome.choice).framework
+        summary = f"The clauses that ceasefire design chose, starting from {chosen.name}."
+        return chosen.replace(name="best", title="The chosen clauses", summary=summary)
+
+    @cached_property
+    def _exhibit(self) -> ChoiceExhibit:
+        exhibit = self._answer.exhibit()
+        advice = []
+        if self._outcome.choice is not None:
+            again = shell_join(["ceasefire", "sweep", str(self.folder / CHOICE_STUDY)])
+            advice.append(
+                Note(f"To study the choice, add --vary or --set to: {again}", topic=ADVICE, command=again)
+            )
+        if CONSENT in exhibit.caveats:
+            text = "The talks know only the built-in guarantees. To see which force the sides would agree on, run:"
+            advice.append(Note(f"{text} {ASK_THE_TALKS}", topic=ADVICE, command=ASK_THE_TALKS))
+        return replace(exhibit, advice=advice)
+
+    def answer(self) -> ChoiceExhibit:
+        """Return the choice, the frontier, and what each term adds."""
+        return self._exhibit
+
+    def finding(self) -> str:
+        """Return the first line of the result."""
+        return self._exhibit.results[0]
+
+    def plot(self, ax: Axes | None = None, *, plain: bool = False) -> Axes:  # type: ignore[override]
+        """Plot the frontier, with the first option, the choice and the first limit.
+
+        Parameters
+        ----------
+        ax : matplotlib.axes.Axes, optional
+            The axes to draw on. The default is a new figure.
+        plain : bool, default False
+            Whether to leave out the title and the notes, which `caption` gives.
+
+        Returns
+        -------
+        matplotlib.axes.Axes
+            The axes.
+        """
+        from analysis.results.plots.choice_chart import plot_choice
+
+        return plot_choice(self._answer.options, "" if plain else self.finding(), self._chart_notes, ax)
+
+    def caption(self, *, latex: bool = False) -> str:  # type: ignore[override]
+        """Return the text that ``plot(plain=True)`` leaves out, for LaTeX if `latex` is true."""
+        return caption_text([*self._exhibit.results, *self._chart_notes], latex)
+
+    @property
+    def _chart_notes(self) -> list[str]:
+        return [*self._exhibit.conditions, self._answer.chart_source]
+
+    def selected(self, *quantities: str) -> Iterator[EstimateRow]:
+        """Yield the rows of `tidy`, by default for the quantity to improve and the limited ones."""
+        names = quantities or [measure.name for measure in self._answer.options.goal.measures]
+        rows = [*super().selected(*names)]
+        rows_of_an_option = len(rows) // self.study.size()
+        for position, row in enumerate(rows):
+            is_chosen = position // rows_of_an_option == self._outcome.choice
+            yield row._replace(factors={**row.factors, "chosen": is_chosen})
+
+    def summary(self) -> pd.DataFrame:
+        """Return the quantity to improve and the limited ones, with a row for each option that was run afresh.
+
+        Returns
+        -------
+        pandas.DataFrame
+            The index has the factors and ``chosen``. The first row is the reference.
+        """
+        return Result.summary(self)
+
+    def paper_table(self) -> Table:
+        """Return the table of the options, as the answer has it."""
+        return Result.paper_table(self)
+
+    def choice_files(self) -> dict[str, bytes]:
+        """Return the choice as a study and as a framework, by file name; empty if there is none."""
+        if self._outcome.choice is None or self.proposed is None:
+            return {}
+        return {
+            CHOICE_STUDY: study_toml(single_option(self.study, self._outcome.choice)).encode(),
+            BEST_FRAMEWORK: tomli_w.dumps(to_mapping(self.proposed)).encode(),
+        }
+
+    def save(self, folder: str | Path) -> None:
+        """Write ``choice.toml``, ``best.toml``, the tidy table ``design.csv`` and the chart into a folder.
+
+        Parameters
+        ----------
+        folder : str or Path
+            The folder, which is created if necessary. Files in the way move to its ``quarantine/``.
+        """
+        export_to(folder, self.choice_files() | self.export_files(), kind=ExportKind("design"))
+
+    def _further_facts(self) -> dict[str, Any]:
+        close = [self._answer.options.settings(point) for point in self._answer.about_as_good]
+        asked = {"quantity": self._request.quantity, "limits": self._request.limits}
+        return asked | {"options": self._outcome.options, "settings": self.settings, "about_as_good": close}
+
+    def _reproduction(self) -> Reproduction:
+        reproduction = Reproduction(self.source.provenance)
+        study = reproduction.shared_study(self._all_options)
+        request = self._request
+        reproduction.command, needs_file = design_again(
+            study, request.quantity, request.limits, request.draws
+        )
+        if needs_file:
+            reproduction.files = {STUDY_FILE: study_toml(study), **reproduction.files}
+        return reproduction

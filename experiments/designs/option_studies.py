@@ -1,0 +1,105 @@
+"""Treat the design points of a study as options, and make the studies that run some of them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+from environment.errors import BadInput
+from environment.support.platforms import shell_join
+from experiments.designs.assumption_studies import SEED_OFFSET, studies_over_sets
+from experiments.designs.study import Study, default_question, load_study, parse_study, shipped_studies
+from experiments.designs.study_commands import as_options
+from experiments.designs.study_model import LARGEST_SEED, NO_BASELINE, Figure
+from experiments.sweep import design_of
+
+CHOICES = "choices"
+"""The built-in study of the terms that negotiators can write."""
+USUAL_DRAWS = 100
+NAME = "design"
+"""The name of the study of the reported options, and so of the default folder."""
+REFERENCE = 0
+"""The option with which the others are compared."""
+
+
+def study_of_options(study: Study) -> Study:
+    """Return a study without what only its own answer needs; raise `BadInput` if its points are no options."""
+    obstacles = {
+        "is one of talks": study.kind == "talks",
+        "has a sample": study.sample,
+        "has a target": study.target,
+        "is a what-if": study.is_what_if,
+    }
+    for obstacle, applies in obstacles.items():
+        if applies:
+            allowed = f"a study of cease-fires that lists its options; this one {obstacle}"
+            raise BadInput("study", study.name, allowed)
+    unused = {"quantity", "answer", "precision", "incentive_runs", "ukraine_alone"}
+    usual: dict[str, Any] = {
+        name: Study.model_fields[name].default for name in ("arms", "violators", "outcomes")
+    }
+    if study.name in shipped_studies() and study.name != CHOICES and not study.own_question:
+        usual["question"] = default_question(
+            {"parameters": dict.fromkeys(study.varied())}
+        )  # its own is no choice
+    return study.model_copy(update={**dict.fromkeys(unused), **usual, "figure": Figure()})
+
+
+class Options:
+    """The distinct scenarios of a study. An option is the number of the first design point that has its scenario."""
+
+    def __init__(self, study: Study) -> None:
+        self.study, self._rows = study, study.rows()
+        self.design = design_of(study.model_copy(update={"comparison": NO_BASELINE}))
+        first_points: dict[str, int] = {}
+        self._by_values = {
+            tuple(point.values.values()): first_points.setdefault(point.recipe.digest, point.index)
+            for point in self.design.points
+        }
+        self.numbers = list(first_points.values())
+
+    def undone(self, option: int) -> dict[str, int]:
+        """Return, for each factor in which an option differs from the reference, the option without that term.
+
+        A term is left out if the study does not list that combination, or if it changes nothing.
+        """
+        row, undone = self._rows[option], {}
+        for factor, usual in self._rows[REFERENCE].items():
+            other = self._by_values.get(tuple((row | {factor: usual}).values()), option)
+            if other != option:
+                undone[factor] = other
+        return undone
+
+    def study_of(self, options: Iterable[int], **fields: Any) -> Study:
+        """Return the study of some options, with other `fields`."""
+        points = tuple(self._rows[option] for option in options)
+        return self.study.model_copy(update={"name": NAME, "parameters": {}, "points": points, **fields})
+
+    def stage_seed(self, number: int) -> int:
+        """Return the seed of a stage, counted from 1. It is neither the user's nor that of the sets of assumptions."""
+        return ((self.study.seed or 0) + (number + 1) * SEED_OFFSET) % (LARGEST_SEED + 1)
+
+    def over_sets(self, options: Sequence[int], sets: int) -> list[Study]:
+        """Return a study for each of some options, all with the same sets of assumptions."""
+        return studies_over_sets([single_option(self.study, option) for option in options], sets)
+
+
+def single_option(study: Study, point: int) -> Study:
+    """Return a study of one design point that has its values as settings, so that other settings can be varied."""
+    framework, settings = study.settings_at(study.rows()[point])
+    kept = {"scenario", "days", "runs", "seed", "fixed_parameters", "files"}
+    fields = study.model_dump(include=kept, exclude_none=True, mode="json")
+    fields |= {"name": "choice", "question": "How does the chosen option fare?"}
+    return parse_study(fields | {"frameworks": [framework], "settings": settings}, study.name)
+
+
+def design_again(study: Study, quantity: str, limits: Mapping[str, float], draws: int) -> tuple[str, bool]:
+    """Return the command that repeats a choice among a study's options, and whether it reads ``study.toml``."""
+    words = ["--quantity", quantity, *as_options("--limit", limits), "--runs", str(study.runs)]
+    words += ["--draws", str(draws), "--seed", str(study.seed)]
+    if study.name in shipped_studies():
+        built_in = study_of_options(load_study(study.name))
+        free = {"runs", "seed", "question", "own_question"}
+        if built_in.model_dump(exclude=free) == study.model_dump(exclude=free):
+            return shell_join(["ceasefire", "design", study.name, *words]), False
+    return shell_join(["ceasefire", "design", "study.toml", *words]), True
