@@ -81,7 +81,9 @@ def test_an_undecided_factor_is_not_said_to_have_no_effect(baseline):
     }
     results = toy_results(design, lambda case: 10 + 10 * case.get("reliability", 0), noise=2)
     answer = results.about("cost", baseline).answer()
-    [line] = [line for line in answer.results if line.startswith("Changing the")]
+    [line] = [
+        line for line in answer.results if line.startswith(("Changing the size", "Changing the framework"))
+    ]
     assert "makes no clear difference" in line
 
 
