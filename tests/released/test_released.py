@@ -2,6 +2,9 @@
 
 Each folder `tests/released/VERSION` holds the inventory of a release, made from its code by
 `tests/released/inventory.py`. A later version may add to it and never take away.
+
+For a new model version N, sweep a copy of the `study.toml` of the latest archive in `tests/released/results/`. Remove
+`figures/` and its lines in `ledger`, pack the folder as `semantics-N.tar.xz`, and add its effects to `EFFECTS`.
 """
 
 from __future__ import annotations
