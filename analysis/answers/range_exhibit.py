@@ -56,8 +56,8 @@ class RangeExhibit:
 
     def ends(self, effect: RangeEffect) -> tuple[str, str]:
         """Return both ends of a range with their unit."""
-        low, high = ends_of(self._ranges[effect.key]) or ()
-        return value_words(effect.key, low), value_words(effect.key, high)
+        low, high = (value_words(effect.key, end) for end in ends_of(self._ranges[effect.key]) or ())
+        return low, high
 
     @cached_property
     def _sizes(self) -> Cases[int]:

@@ -130,7 +130,7 @@ class StudyNotes(StudyFacts):
 
         The rank of a note says under which label an exhibit has its brief form.
         """
-        own_note = self.study.answer.note if self.study.answer else ""
+        own_note = (self.study.answer.note if self.study.answer else None) or ""
         if is_explanation(self.study):  # its note has the command that repeats it
             own_note = Note(own_note, topic=ADVICE)
         assumed = [_as_basis(note) for note in self.assumptions if note != NO_FORECAST]

@@ -396,7 +396,7 @@ class SampledResults(ExperimentResults):
                 quantity=f"the {self._measure} from monitoring only",
                 level=SHARES.level(effects[row]),
             )
-            for row in sorted({effects.index[effects.argmin()], effects.index[effects.argmax()]})
+            for row in sorted({effects.index[int(effects.argmin())], effects.index[int(effects.argmax())]})
         ]
         lacks_interval = self.summary()["low"].isna().any()
         return lines, [

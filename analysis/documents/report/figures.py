@@ -45,7 +45,7 @@ def _estimates(data: ReportContext) -> Iterator[Drawing]:
         interval = MONTE_CARLO if isinstance(wording, Ranking) else wording.interval_name
         yield Drawing(NAME, data.caption(interval=f"{interval}s"), data.results.figure_files())
         if ranking := main_ranking(wording):
-            yield Drawing("ranges", " ".join(ranking.sentences()), ranking.figure_files())
+            yield Drawing("ranges", ranking.finding(), ranking.figure_files())
 
 
 def _chart_note(data: ReportContext, opening: str = "") -> str:

@@ -47,7 +47,7 @@ def test_charts_say_when_good_faith_is_assumed(bad_faith):
 def test_a_risk_that_is_zero_by_assumption_has_no_interval():
     varied = {"parameters": {"reliability": [0.2, 0.9]}, "target": {"survival": 0.7}}
     lines = str(simulated(framework="snapback", fixed_parameters=False, **varied)).splitlines()
-    assert [line.split()[-1] for line in lines if line.startswith(("20%  ", "90%  "))] == ["0.0%", "0.0%"]
+    assert [line.split()[-1] for line in lines if line.startswith(("20%  ", "90%  "))] == ["0%", "0%"]
 
 
 @pytest.mark.slow

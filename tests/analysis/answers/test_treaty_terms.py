@@ -180,7 +180,7 @@ def test_the_advised_command_runs_and_needs_no_further_advice(tmp_path, unrender
     results = ceasefire.sweep({"guarantee_years": [0.5, 15]}, out=tmp_path / "short", **SMALL)
     [command] = [note.command for note in results.answer().advice]
     answer = one_line(printed(*shlex.split(command)[1:], "--workers", "1", cwd=tmp_path))
-    assert "too short" not in answer and "Warning" not in answer
+    assert "too short" not in answer and "postpone" not in answer
 
 
 @pytest.mark.slow

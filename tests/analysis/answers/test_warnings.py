@@ -163,20 +163,20 @@ def test_a_what_if_warns_first_on_every_route(settings, warning, tmp_path, unren
     folder = str(tmp_path / "typed")
     changes = [f"--change={key}={value}" for key, value in settings.items()]
     size = ("--runs", "4", "--days", "40", "--workers", "1")
-    assert has(warning, printed("compare", *changes, *size, "--out", folder))
+    assert has(warning.brief, printed("compare", *changes, *size, "--out", folder))
     assert has(warning, (tmp_path / "typed" / "answer.md").read_text("utf-8").replace("\\", ""))
-    assert has(warning, printed("effects", folder, "--quantity", "major_attacks"))
+    assert has(warning.brief, printed("effects", folder, "--quantity", "major_attacks"))
     fresh = ceasefire.compare(changes=settings, out=tmp_path / "called", **SMALL)
     for result in (fresh, ceasefire.load(folder), fresh.about("cost"), fresh.about(["cost", "survival"])):
         assert result.answer().warnings[0] == warning.brief
         assert warning.brief in result.answer().paragraph and chart_has(warning, result.plot())
-    assert not has(warning, fresh.results)
+    assert not has(warning.brief, fresh.results)
 
     monkeypatch.setattr(more, "PROVISIONAL_RUNS", 4)
     question = {"settings": settings | {"scenario.days": 40}}
     while "answer" not in (reply := more.ask(question | {"provisional": True})):
         pass
-    assert reply["answer"]["notes"][0] == warning
+    assert reply["answer"]["above"][1]["lines"][0] == warning.brief
 
 
 @pytest.mark.slow
@@ -203,7 +203,9 @@ def test_a_sweep_and_everything_read_from_its_folder_warn(tmp_path, unrendered):
         "effects as JSON": json.loads(printed("effects", folder, "--format", "json"))["notes"],
     }
     for warning in (FEW_STATES, EARLY_EXPIRY):
-        assert [name for name, text in outputs.items() if not has(warning[:60], text)] == []
+        assert [
+            name for name, text in outputs.items() if not (has(warning.brief, text) or has(warning, text))
+        ] == []
         assert chart_has(warning, results.plot())
 
 

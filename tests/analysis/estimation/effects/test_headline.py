@@ -171,8 +171,7 @@ def test_observe_only_has_one_row_where_it_is_compared_itself(tmp_path):
     words = ("--runs", "4", "--set", "scenario.days=30", "--workers", "1", "--out", str(tmp_path))
     table = table_in(printed("compare", "observe-only", "none", *words), "framework")
     assert [*table] == [
-        "monitoring only",
-        "Ukraine alone",
         "Monitoring only (observe-only)",
         "No monitors and no consequences",
+        "monitoring only",
     ]
