@@ -242,7 +242,7 @@ class ChoiceAnswer:
             )
         elif options.standing(choice) is Standing.UNCLEAR:
             yield Note(
-                "The choice is close to the limit, which its 95% interval in the fresh runs includes.",
+                "The fresh runs alone do not confirm that the choice is within the limit.",
                 Rank.CAVEAT,
             )
         for limit in self._goal.limits if self._over_sets else ():

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import numpy as np
+
 from analysis.estimation.estimate_table import CHANGES, SHARES, SPLIT, EstimateTable
 from analysis.estimation.estimates import Floats, Paired
 from analysis.estimation.vocabulary import Measure
@@ -25,6 +27,8 @@ def contributions(measure: Measure, table: EstimateTable, point: int) -> Floats:
     sums = [measure.quantity.sums(each) for each in table.recorded(key, point, baseline, arm).values()]
     if not baseline and (sums[0][1] == 1).all():  # a mean per run, whose equal amounts rounding must not part
         return sums[0][0]
+    if not measure.selection.applies(table, point):
+        return np.full(len(sums[0][0]), np.nan)
     own, *baselines = (Paired.ratio(*each) for each in sums)
     if key in SHARES:
         own = 1 - own / baselines[0]

@@ -61,9 +61,7 @@ class Goal:
         for name, given in limits.items():
             measure, direction = _directed(LIMIT, name, days, own_outcomes)
             if measure.selection in taken:
-                allowed = (
-                    "one limit for each quantity, and none for the one to improve; for example survival=75%"
-                )
+                allowed = f"one limit for each quantity other than {improved.name}, which is to be improved"
                 raise BadInput(LIMIT, f"{name}={given}", allowed)
             taken.add(measure.selection)
             read_limits.append(Limit(measure, direction, _limit_value(measure, given)))

@@ -66,31 +66,29 @@ class DesignResult(Results):
     def read_search(self) -> None:
         """Read what the search in the results folder was asked, and what it found."""
         search = SearchFolder(self.folder)
-        self._request, self._outcome, self._all_options = search.request(), search.outcome(), search.study()
-        self._set_runs = {point: search.stage(assumptions_stage(point)) for point in self._outcome.tested}
+        self._request, self._found, self._all_options = search.request(), search.outcome(), search.study()
+        self._set_runs = {point: search.stage(assumptions_stage(point)) for point in self._found.tested}
 
     @cached_property
     def _answer(self) -> ChoiceAnswer:
         days = max(point.days for point in self.table.points.values())
         goal = Goal.read(self._request.quantity, self._request.limits, days, self.own_outcomes)
-        over_sets = (
-            ChoiceOverSets(goal, self._set_runs, self._outcome.assumptions) if self._set_runs else None
-        )
-        options = ReportedOptions(self._experiment(), goal, self._outcome)
+        over_sets = ChoiceOverSets(goal, self._set_runs, self._found.assumptions) if self._set_runs else None
+        options = ReportedOptions(self._experiment(), goal, self._found)
         return ChoiceAnswer(options, over_sets if over_sets and over_sets.sets >= FEWEST_SETS else None)
 
     @property
     def settings(self) -> dict[str, Any] | None:
         """The settings of the chosen option, such as clauses and troops; None if no option is within the limits."""
-        choice = self._outcome.choice
+        choice = self._found.choice
         return None if choice is None else self._answer.options.settings(choice)
 
     @property
     def proposed(self) -> Framework | None:
         """The clauses of the chosen option, without its other `settings`; None if no option is within the limits."""
-        if self._outcome.choice is None:
+        if self._found.choice is None:
             return None
-        chosen = scenario_at(self.study, self._outcome.choice).framework
+        chosen = scenario_at(self.study, self._found.choice).framework
         summary = f"The clauses that ceasefire design chose, starting from {chosen.name}."
         return chosen.replace(name="best", title="The chosen clauses", summary=summary)
 
@@ -98,7 +96,7 @@ class DesignResult(Results):
     def _exhibit(self) -> ChoiceExhibit:
         exhibit = self._answer.exhibit()
         advice = []
-        if self._outcome.choice is not None:
+        if self._found.choice is not None:
             again = shell_join(["ceasefire", "sweep", str(self.folder / CHOICE_STUDY)])
             advice.append(
                 Note(f"To study the choice, add --vary or --set to: {again}", topic=ADVICE, command=again)
@@ -149,7 +147,7 @@ class DesignResult(Results):
         rows = [*super().selected(*names)]
         rows_of_an_option = len(rows) // self.study.size()
         for position, row in enumerate(rows):
-            is_chosen = position // rows_of_an_option == self._outcome.choice
+            is_chosen = position // rows_of_an_option == self._found.choice
             yield row._replace(factors={**row.factors, "chosen": is_chosen})
 
     def summary(self) -> pd.DataFrame:
@@ -168,10 +166,10 @@ class DesignResult(Results):
 
     def choice_files(self) -> dict[str, bytes]:
         """Return the choice as a study and as a framework, by file name; empty if there is none."""
-        if self._outcome.choice is None or self.proposed is None:
+        if self._found.choice is None or self.proposed is None:
             return {}
         return {
-            CHOICE_STUDY: study_toml(single_option(self.study, self._outcome.choice)).encode(),
+            CHOICE_STUDY: study_toml(single_option(self.study, self._found.choice)).encode(),
             BEST_FRAMEWORK: tomli_w.dumps(to_mapping(self.proposed)).encode(),
         }
 
@@ -188,7 +186,7 @@ class DesignResult(Results):
     def _further_facts(self) -> dict[str, Any]:
         close = [self._answer.options.settings(point) for point in self._answer.about_as_good]
         asked = {"quantity": self._request.quantity, "limits": self._request.limits}
-        return asked | {"options": self._outcome.options, "settings": self.settings, "about_as_good": close}
+        return asked | {"options": self._found.options, "settings": self.settings, "about_as_good": close}
 
     def _reproduction(self) -> Reproduction:
         reproduction = Reproduction(self.source.provenance)

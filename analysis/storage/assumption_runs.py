@@ -68,7 +68,7 @@ def step_table(
 ) -> EstimateTable:
     """Return the estimates of some quantities from a sweep that is only a step, and has no answer of its own."""
     needed = [column for measure in measures for column in measure.quantity.columns]
-    varied = {*stored.study.varied()}  # hundreds in a sampled study
+    varied = {*stored.study.varied()} - {"framework"}  # hundreds in a sampled study
     columns = [name for name in run_columns(stored.study, *needed) if name not in varied]
     return EstimateTable(
         stored.load(columns, categories=True),

@@ -25,7 +25,7 @@ REFERENCE = 0
 def study_of_options(study: Study) -> Study:
     """Return a study without what only its own answer needs; raise `BadInput` if its points are no options."""
     obstacles = {
-        "is one of talks": study.kind == "talks",
+        "is about talks": study.kind == "talks",
         "has a sample": study.sample,
         "has a target": study.target,
         "is a what-if": study.is_what_if,

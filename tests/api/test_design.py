@@ -200,6 +200,8 @@ def test_the_command_python_load_and_the_memo_agree(unrendered):
     assert str(ceasefire.load("python")) == str(result)
     assert printed("effects", "typed").startswith(str(ceasefire.load("typed")))
     assert "major attacks" in printed("effects", "typed", "--quantity", "major_attacks")
+    printed("effects", "typed", "--all", "--out", "tables")
+    assert {"design.csv", "contrasts.csv"} <= files_of("tables").keys()
     assert json.loads(printed("verify", "typed", "--format", "json"))["unchecked"] == []
 
     memo = read_memo(result.memo("memo.docx"))
@@ -305,7 +307,7 @@ def test_no_other_question_and_no_sweep_changes_a_folder():
         ({"limit": {"cost": "5%"}}, "^limit: .*such as 2.5"),
         ({"limit": {"war_risk": float("nan")}}, "^limit: "),
         ({"limit": 0.01}, "^limit: .*by quantity"),
-        ({"quantity": "war_risk"}, "^limit: .*none for the one to improve"),
+        ({"quantity": "war_risk"}, "^limit: .*other than war_risk"),
         ({"quantity": "most:cost"}, "^quantity: .*max:cost or min:cost"),
         ({"quantity": "agreed"}, "^quantity: .*of cease-fires"),
         ({"runs": 8}, "^runs: .*at least 40"),
