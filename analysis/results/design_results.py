@@ -32,6 +32,9 @@ if TYPE_CHECKING:
     import pandas as pd
     from matplotlib.axes import Axes
 
+    from analysis.charts.axes import ChartAxes
+    from analysis.results.plots.quantity_chart import ChartKind
+
 CHOICE_STUDY, BEST_FRAMEWORK = "choice.toml", "best.toml"
 ASK_THE_TALKS = "ceasefire sweep --vary talks.guarantee=given,negotiated --quantity agreed_deployment"
 
@@ -114,7 +117,9 @@ class DesignResult(Results):
         """Return the first line of the result."""
         return self._exhibit.results[0]
 
-    def plot(self, ax: Axes | None = None, *, plain: bool = False) -> Axes:  # type: ignore[override]
+    def plot(
+        self, ax: Axes | None = None, *, plain: bool = False, paired: bool = False, kind: ChartKind = "auto"
+    ) -> ChartAxes:
         """Plot the frontier, with the first option, the choice and the first limit.
 
         Parameters
@@ -123,6 +128,8 @@ class DesignResult(Results):
             The axes to draw on. The default is a new figure.
         plain : bool, default False
             Whether to leave out the title and the notes, which `caption` gives.
+        paired, kind : optional
+            Plot the reported options as a sweep instead, as `Results.plot` does.
 
         Returns
         -------
@@ -131,10 +138,14 @@ class DesignResult(Results):
         """
         from analysis.results.plots.choice_chart import plot_choice
 
+        if paired or kind != "auto":
+            return super().plot(ax, plain=plain, paired=paired, kind=kind)
         return plot_choice(self._answer.options, "" if plain else self.finding(), self._chart_notes, ax)
 
-    def caption(self, *, latex: bool = False) -> str:  # type: ignore[override]
-        """Return the text that ``plot(plain=True)`` leaves out, for LaTeX if `latex` is true."""
+    def caption(self, outcome: str | None = None, *, paired: bool = False, latex: bool = False) -> str:
+        """Return the text that ``plot(plain=True)`` leaves out. The arguments are those of `Results.caption`."""
+        if outcome or paired:
+            return super().caption(outcome, paired=paired, latex=latex)
         return caption_text([*self._exhibit.results, *self._chart_notes], latex)
 
     @property
