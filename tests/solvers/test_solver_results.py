@@ -54,6 +54,7 @@ def test_solve_gives_one_number_for_a_name_a_path_an_object_and_the_command(caps
         ("solve", {"framework": 5}, "^framework: "),
         ("solve", {"framework": []}, "^framework: "),
         ("solve", {"framework": ["article-5", "article-5"]}, "^framework: .*each name once"),
+        ("solve", {"framework.tier_2": "none"}, "tier_2: .*a framework file without that tier"),
         ("solve", {"reliabilty": 0.5}, "^reliabilty: .*did you mean 'reliability'"),
     ],
 )
