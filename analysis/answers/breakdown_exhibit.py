@@ -46,6 +46,7 @@ class BreakdownExhibit:
         *self._factors, self._by = factorial.layout.factors
         self._main, *self._other_cases = cases[:MOST_CASES]
         self.cases = sorted(cases[:MOST_CASES])
+        self.main_name = self.case_name(self._main)
 
     @cached_property
     def parts(self) -> list[int]:
@@ -236,7 +237,7 @@ class BreakdownExhibit:
         label = self._measure.label if self._measure.unit == "%" else self._measure.axis
         return ExhibitTable(
             case_head=self._by.head,
-            level_head=f"{label}: {self.case_name(self._main)}",
+            level_head=f"{label}: {self.main_name}",
             numbers=self.numbers,
             cases=[self._row(part) for part in parts],
             further=further[: MOST_CASES - 1],

@@ -236,7 +236,7 @@ class Comparison:
         level = case.level(self.factorial)
         if level.basis:
             label = f"{label}, {level.basis}"
-        return Row(label, level.value, self.cases.difference(case), bool(case.arm))
+        return Row(label, level.value, self.cases.difference(case), bool(case.arm), case)
 
     @cached_property
     def table(self) -> ExhibitTable:

@@ -9,12 +9,16 @@ from enum import Enum
 from functools import cached_property
 from typing import NamedTuple
 
-from analysis.estimation.reported import Estimate
+from analysis.answers.case_table import TableCase
+from analysis.charts.case_rows import REFERENCE, Case, Differences, Scale
+from analysis.charts.colours import BLACK, GREY
+from analysis.estimation.reported import NOTHING, Estimate
 from analysis.estimation.verdicts import Difference, Verdict
 from analysis.wording.number_format import NumberFormat
+from analysis.wording.phrases import monte_carlo
 from environment.support.formatting import MISSING, filled
 
-REFERENCE, SAME, UNCLEAR = "reference", "about the same", "unclear"
+SAME, UNCLEAR = "about the same", "unclear"
 VERDICT_WORDS = {Verdict.SMALL: SAME, Verdict.UNDECIDED: UNCLEAR}
 CASE_LETTERS, HEAD_LETTERS = 28, 14
 """The widths at which the heading of the cases, and any other heading, wrap."""
@@ -37,13 +41,15 @@ OMISSIONS = {
 class Row(NamedTuple):
     """A case with its `level`, which is NaN if it has none, and its `difference`, which is None for the reference.
 
-    `is_baseline` marks Ukraine alone and monitoring only, which do not decide the kind of bracket.
+    `is_baseline` marks Ukraine alone and monitoring only, which do not decide the kind of bracket. The `case` of a
+    design gives a chart the interval of the level.
     """
 
     label: str
     level: float
     difference: Difference | None
     is_baseline: bool = False
+    case: TableCase | None = None
 
 
 class Column(NamedTuple):
@@ -133,11 +139,39 @@ class ExhibitTable:
             has_bracket = self.only_level and self.bracket is not Bracket.NONE
             heads.append(f"{head}\n({self.bracket.value})" if has_bracket else head)
         if self._differences:
-            name = self.difference_head or (
-                "difference, points" if self.numbers.is_in_points else "difference"
-            )
-            heads.append(name if self.bracket is Bracket.NONE else f"{name}\n({self.bracket.value})")
+            heads.append(self._difference_head)
         return [*heads, *(filled(column.head, HEAD_LETTERS) for column in self.further)]
+
+    @property
+    def _difference_head(self) -> str:
+        name = self.difference_head or ("difference, points" if self.numbers.is_in_points else "difference")
+        return name if self.bracket is Bracket.NONE else f"{name}\n({self.bracket.value})"
+
+    @cached_property
+    def plotted(self) -> Differences:
+        """The differences as a chart draws them, with a row for each case; without rows if there are none."""
+        if not self._differences:
+            return Differences()
+        cases = [self._plotted_case(row) for row in self.cases]
+        notes = [OMISSIONS.get(self.bracket, "There are too few runs for intervals.")]
+        if self.bracket is Bracket.NOISE:
+            intervals = monte_carlo(*(each.estimate for each in self._differences))
+            notes = [f"Differences have {intervals}s, which cover only simulation noise."]
+        if any(case.hollow for case in cases):
+            notes.append(f"A hollow point is {UNCLEAR}.")
+        scale: Scale = "change" if self.numbers.is_in_points else "amount"
+        return Differences(cases, self._difference_head.replace("\n", " "), self.case_head, scale, notes)
+
+    def _plotted_case(self, row: Row) -> Case:
+        difference = row.difference or Difference(NOTHING)
+        return Case(
+            row.label,
+            difference.estimate,
+            interval=difference.estimate.bounds(self.bracket is Bracket.RANGE),
+            text=self.difference_cell(row.difference).removesuffix(f", {UNCLEAR}").removesuffix(f", {SAME}"),
+            colour=BLACK if difference.is_change else GREY,
+            hollow=difference.estimate.is_known and difference.verdict is Verdict.UNDECIDED,
+        )
 
     @property
     def rows(self) -> list[list[str]]:
@@ -194,13 +228,13 @@ class StackedTable:
 
     def __init__(self, tables: Sequence[ExhibitTable]) -> None:
         has_ranges = not any(table.bracket is Bracket.NOISE for table in tables)
-        self._tables = [replace(table, has_ranges=has_ranges and table.has_ranges) for table in tables]
+        self.tables = [replace(table, has_ranges=has_ranges and table.has_ranges) for table in tables]
         self._leading = next(
-            (table for table in self._tables if table.bracket is not Bracket.NONE), self._tables[0]
+            (table for table in self.tables if table.bracket is not Bracket.NONE), self.tables[0]
         )
         self.bracket = self._leading.bracket
         self.has_ranges = any(table.has_ranges for table in tables)
-        self.cases = [row for table in self._tables for row in table.cases]
+        self.cases = [row for table in self.tables for row in table.cases]
 
     @property
     def heads(self) -> list[str]:
@@ -212,7 +246,7 @@ class StackedTable:
     def rows(self) -> list[list[str]]:
         """The cells of each row. The first row of a quantity names it."""
         rows = []
-        for table in self._tables:
+        for table in self.tables:
             for position, row in enumerate(table.cases):
                 quantity = table.level_head if position == 0 else ""
                 difference = (

@@ -9,7 +9,7 @@ from typing import Any
 
 from analysis.answers.comparison import Comparison
 from analysis.answers.exhibit import Exhibit
-from analysis.answers.exhibit_table import Row
+from analysis.answers.exhibit_table import ExhibitTable, Row
 from analysis.answers.number_rows import PERCENT, NumberRow
 from analysis.answers.patterns import Pattern
 from analysis.estimation.over_assumptions import AtEnds, OverAssumptions
@@ -26,16 +26,21 @@ ENOUGH_SETS = 200
 ROW = "with all assumptions varied"
 
 
-def with_varied_assumptions(comparison: Comparison, varied: OverAssumptions) -> Exhibit:
-    """Return the exhibit of a single change, with a line and a row for its runs under other assumptions."""
-    table, effect = comparison.table, varied.effect
+def varied_table(comparison: Comparison, varied: OverAssumptions) -> ExhibitTable:
+    """Return the table of a single change, with a row for its runs under other assumptions."""
+    table = comparison.table
     position = len(comparison.cases.points)
-    row = Row(ROW, math.nan, Difference(effect, varied.small), is_baseline=True)
+    row = Row(ROW, math.nan, Difference(varied.effect, varied.small), is_baseline=True)
     further = [
         column._replace(cells=[*column.cells[:position], MISSING, *column.cells[position:]])
         for column in table.further
     ]
-    table = replace(table, cases=[*table.cases[:position], row, *table.cases[position:]], further=further)
+    return replace(table, cases=[*table.cases[:position], row, *table.cases[position:]], further=further)
+
+
+def with_varied_assumptions(comparison: Comparison, varied: OverAssumptions) -> Exhibit:
+    """Return the exhibit of a single change, with a line and a row for its runs under other assumptions."""
+    table, effect = varied_table(comparison, varied), varied.effect
     numbers = table.difference_numbers
     line = Pattern.ASSUMPTIONS.line(
         count=f"{varied.assumptions:,}",

@@ -13,9 +13,10 @@ from analysis.answers.asking.leading_effect import LeadingEffect
 from analysis.answers.comparison import with_other_outcomes
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_notes import exhibit_of
-from analysis.answers.exhibit_table import REFERENCE, UNCLEAR, Bracket, Column, ExhibitTable, Row
+from analysis.answers.exhibit_table import UNCLEAR, Bracket, Column, ExhibitTable, Row
 from analysis.answers.other_outcomes import OtherOutcomes
 from analysis.answers.patterns import Pattern, change_line
+from analysis.charts.case_rows import REFERENCE
 from analysis.estimation.effects.mechanisms import (
     DETERRENCE,
     MORE_RUNS,

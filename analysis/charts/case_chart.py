@@ -5,10 +5,15 @@ from __future__ import annotations
 import math
 import textwrap
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any, Literal
+from dataclasses import replace
+from functools import partial
+from typing import TYPE_CHECKING, Any
 
-from analysis.charts.axes import axes_or_new
-from analysis.charts.case_rows import COLOURS, Case, End
+import numpy as np
+from matplotlib.ticker import Formatter
+
+from analysis.charts.axes import axes_or_new, is_divisible
+from analysis.charts.case_rows import COLOURS, Case, Differences, End, Scale
 from analysis.charts.colours import GREY
 from analysis.charts.frame import in_percent, plain
 from analysis.charts.heading import WIDTH, add_heading, heading_height
@@ -20,20 +25,23 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
     from matplotlib.axis import Axis
 
-type Scale = Literal["share", "change", "amount"]
-
 MARKERS = {UKRAINE_ALONE: "|", MONITORING_ONLY: "x"}
 GRID = "#E8E8E8"
 LABEL_LETTERS = 38
 """The letters of a label that fit on a line."""
 MANY_CASES = 8
 """The number of rows above which labels are smaller and longer, so that the chart fits on a screen."""
-LONG_LABEL_LETTERS = 54
+LONG_LABEL_LETTERS = 50
+SHORT_LABEL_LETTERS = 30
 ROW_HEIGHTS = {"share": 0.42, "change": 0.22, "amount": 0.42}
 """The height of a row in inches. A change has no number above its point."""
 ARROW_HEIGHT = 0.62
-LETTER_POINTS = 5.2
+LETTER_POINTS = 4.6
 """The width of a letter in the columns beside the plot."""
+MOST_ROWS_HEIGHT = 3.6
+"""The height in inches into which many rows are squeezed, as far as their labels allow."""
+MOST_WRITTEN_ABOVE = 13
+"""The most differences that have room for their numbers above them. Those of more stand in a column."""
 
 
 def plot_cases(
@@ -47,6 +55,7 @@ def plot_cases(
     *,
     bounds: tuple[float, float] | None = None,
     includes_zero: bool = False,
+    differences: Differences = Differences(),  # noqa: B008 - it is immutable
 ) -> Axes:
     """Plot one row for each case, the first at the top, and return the axes.
 
@@ -66,15 +75,29 @@ def plot_cases(
         The possible values at the ends of arrows, if they are not those of a share or its change.
     includes_zero
         Whether the scale of arrows reaches zero, as that of a count or a rate should.
+    differences
+        One for each case. They get a panel of their own or, if `ax` cannot be divided, a column.
     """
+    has_panel = bool(differences.cases) and (ax is None or is_divisible(ax))
+    notes = [*differences.notes, *notes]
+    if differences.cases and not has_panel:
+        heads = [capital(differences.head.replace(" (", "\n(")), *heads]
+        pairs = zip(cases, differences.cases, strict=True)
+        cases = [replace(case, beside=[other.text or "", *case.beside]) for case, other in pairs]
     is_crowded = len(cases) > MANY_CASES
-    letters = LONG_LABEL_LETTERS if is_crowded else LABEL_LETTERS
+    letters = SHORT_LABEL_LETTERS if has_panel else LONG_LABEL_LETTERS if is_crowded else LABEL_LETTERS
     labels = [textwrap.fill(plain(capital(case.label)), letters) for case in cases]
     has_arrows = any(case.arrow for case in cases)
     spacing = ARROW_HEIGHT if has_arrows else ROW_HEIGHTS[scale]
     if is_crowded and not has_arrows:
-        spacing = min(spacing, 0.3)
-    axes = axes_or_new(ax, (WIDTH, height_for(labels, spacing) + heading_height(finding, notes)))
+        spacing = min(spacing, 0.33, MOST_ROWS_HEIGHT / len(cases))
+    if has_panel:
+        spacing = max(spacing, 0.33)
+    # Each row is as high as its own label, so that one long label does not spread all.
+    heights = [max(spacing, 0.02 + 0.13 * (label.count("\n") + 1)) for label in labels]
+    gap = 10 * max((head.count("\n") - 1 for head in heads if "\n" in head), default=0)
+    axes = axes_or_new(ax, (WIDTH, 0.8 + gap / 72 + sum(heights) + heading_height(finding, notes)))
+    _scale_rows(axes, heights)
     for y, case in enumerate(cases):
         if case.arrow and case.hollow:
             _plot_undecided(axes, y, *case.arrow)
@@ -83,7 +106,6 @@ def plot_cases(
         else:
             _plot_point(axes, y, case, scale)
     _mark_baselines(axes, cases)
-    _write_columns(axes, heads, cases)
     axes.set_yticks(range(len(cases)), labels, fontsize=8 if is_crowded else 9)
     axes.set_ylim(len(cases) - 0.5, -0.5 - 0.17 / spacing)
     if has_arrows:
@@ -96,13 +118,89 @@ def plot_cases(
         axes.axvline(0, color=GREY, lw=0.8, zorder=1)
     label_axis(axes, axes.xaxis, axis_label, scale)
     axes.xaxis.label.set_wrap(True)  # long labels of rows leave it little room
-    return add_heading(axes, finding, notes)
+    add_heading(axes, finding, notes, gap)
+    rightmost = axes
+    if has_panel:
+        rightmost = divide(axes, (5, 3) if has_arrows else (1, 1), sharey=axes)
+        _draw_differences(rightmost, differences, 9)
+        rightmost.tick_params(labelleft=False)
+        axes.set_xlabel(
+            textwrap.fill(axes.get_xlabel(), SHORT_LABEL_LETTERS, break_on_hyphens=False), wrap=False
+        )
+    _write_columns(rightmost, heads, cases)
+    return axes
 
 
-def height_for(labels: Sequence[str], spacing: float = 0.42) -> float:
-    """Return the height in inches of a plot with a line for each wrapped label, at least `spacing` apart."""
-    tallest = max((label.count("\n") + 1 for label in labels), default=1)
-    return 1.1 + len(labels) * max(spacing, 0.04 + 0.15 * tallest)
+def _scale_rows(axes: Axes, heights: Sequence[float]) -> None:
+    """Give the rows at 0, 1, 2 and so on their own heights."""
+    if len(set(heights)) > 1:
+        padded = np.array([heights[0]] * 4 + [*heights] + [heights[-1]] * 4)
+        rows, centres = np.arange(len(padded)) - 4, np.cumsum(padded) - padded / 2
+        forward, back = partial(np.interp, xp=rows, fp=centres), partial(np.interp, xp=centres, fp=rows)
+        axes.set_yscale("function", functions=(forward, back))
+
+
+def divide(axes: Axes, ratios: tuple[float, float], **options: Any) -> Axes:
+    """Move the only plot of a figure to the left, and return new axes at its right."""
+    figure = axes.figure
+    grid = figure.add_gridspec(1, 2, width_ratios=ratios, wspace=0.06)
+    axes.set_subplotspec(grid[0])
+    panel = figure.add_subplot(grid[1], **options)
+    figure.sca(axes)
+    return panel
+
+
+class DifferencePanel:
+    """Differences with their own labels, which wrap at some `letters`. Its `height` and `margins` are in inches."""
+
+    def __init__(self, differences: Differences, font: float, letters: int) -> None:
+        self._differences = differences
+        self._is_crowded = len(differences.cases) > MOST_WRITTEN_ABOVE
+        self._font = min(font, 7 if self._is_crowded else 8)
+        self.labels = [textwrap.fill(plain(capital(case.label)), letters) for case in differences.cases]
+        least_lines = 1.3 if self._is_crowded else 2.6
+        lines = [max(least_lines, 1.2 * label.count("\n") + 1.3) for label in self.labels]
+        self._heights = [count * self._font / 72 for count in lines]
+        self.height = sum(self._heights)
+        numbers = [case.text or "" for case in differences.cases if self._is_crowded]
+        columns = ("\n".join(self.labels).split("\n"), numbers)
+        self.margins = 0.3 + sum(max(map(len, texts), default=0) for texts in columns) * self._font / 135
+
+    def draw(self, axes: Axes, room: float = 0) -> None:
+        """Draw the rows into axes that are `room` inches high. A few rows stay together at the top."""
+        differences, font, count = self._differences, self._font, len(self.labels)
+        _scale_rows(axes, self._heights)
+        if self._is_crowded:
+            cases = [replace(case, text="", beside=[case.text or ""]) for case in differences.cases]
+            differences = differences._replace(cases=cases)
+            _write_columns(axes, [""], cases, font, offset=4)
+        _draw_differences(axes, differences, font)
+        axes.set_yticks(range(count), self.labels, fontsize=font)
+        axes.set_ylim(max(count - 0.5, min(room / 0.6, count + 2)), -0.8)
+        axes.set_ylabel(textwrap.fill(plain(capital(differences.case_head)), 45), size=font)
+
+
+def _draw_differences(axes: Axes, differences: Differences, font: float) -> None:
+    """Draw a row for each difference on a scale that includes zero, below its number."""
+    axes.axvline(0, color=GREY, lw=0.8, zorder=1)
+    for y, case in enumerate(differences.cases):
+        _plot_point(axes, y, replace(case, text=""), differences.scale, size=0.7 * font)
+        text = axes.annotate(
+            Formatter.fix_minus(case.text or ""),
+            (0.5, y),
+            (0, 0.7 * font if case.estimate.is_known else -0.3 * font),
+            axes.get_yaxis_transform(),
+            "offset points",
+            ha="center",
+            size=font - 0.5,
+            color=case.colour,
+        )
+        text.set_bbox({"facecolor": "white", "pad": 0.5, "linewidth": 0})  # hides the line at zero
+    axes.locator_params(axis="x", nbins=4, steps=(1, 2, 5, 10))
+    axes.margins(x=0.08)
+    label_axis(axes, axes.xaxis, differences.head.replace(" (", "\n("), differences.scale)
+    axes.xaxis.label.set_size(font)
+    axes.tick_params(axis="x", labelsize=font)
 
 
 def label_axis(axes: Axes, axis: Axis, name: str, scale: Scale = "share") -> None:
@@ -116,14 +214,14 @@ def label_axis(axes: Axes, axis: Axis, name: str, scale: Scale = "share") -> Non
     axes.tick_params(axis="y", length=0)
 
 
-def _plot_point(axes: Axes, y: int, case: Case, scale: Scale) -> None:
+def _plot_point(axes: Axes, y: int, case: Case, scale: Scale, size: float = 7) -> None:
     estimate, colour = case.estimate, case.colour
     if not estimate.is_known:
         return
     usual = (estimate.low, estimate.high) if math.isnan(estimate.p05) else (estimate.p05, estimate.p95)
-    axes.hlines(y, *(case.interval or usual), color=colour, lw=5, alpha=0.3)
+    axes.hlines(y, *(case.interval or usual), color=colour, lw=size * 5 / 7, alpha=0.3)
     face = "white" if case.hollow else colour
-    axes.plot(estimate.value, y, "o", color=colour, mfc=face, ms=7, clip_on=False, label=plain(case.label))
+    axes.plot(estimate.value, y, "o", color=colour, mfc=face, ms=size, clip_on=False, label=plain(case.label))
     usual_texts = {"share": format_percent(estimate.value), "amount": significant(estimate.value, 3)}
     text = usual_texts.get(scale) if case.text is None else case.text
     if text:
@@ -177,16 +275,17 @@ def _mark_baselines(axes: Axes, cases: Sequence[Case]) -> None:
         )
 
 
-def _write_columns(axes: Axes, heads: Sequence[str], cases: Sequence[Case]) -> None:
+def _write_columns(
+    axes: Axes, heads: Sequence[str], cases: Sequence[Case], font: float = 8, offset: float = 12
+) -> None:
     style: dict[str, Any] = {
         "xycoords": axes.get_yaxis_transform(),
         "textcoords": "offset points",
-        "fontsize": 8.5,
+        "fontsize": font,
     }
-    offset = 18.0
     for column, head in enumerate(heads):
         cells = [case.beside[column] if case.beside else "" for case in cases]
-        axes.annotate(head, (1, 0), (offset, 9), color=GREY, **style)
+        axes.annotate(plain(head), (1, 0), (offset, 9), color=GREY, **style)
         for y, (case, cell) in enumerate(zip(cases, cells, strict=True)):
             axes.annotate(plain(cell), (1, y), (offset, 0), color=case.colour, va="center", **style)
         offset += LETTER_POINTS * max(map(len, [*head.split("\n"), *cells])) + 6

@@ -1,15 +1,20 @@
-"""Describe one row of a chart of cases, without importing Matplotlib."""
+"""Describe the rows of a chart of cases or of their differences, without importing Matplotlib."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, field
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from analysis.charts.colours import GREY, Colour
 from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE
 from analysis.estimation.reported import NOTHING, Estimate
 
+type Scale = Literal["share", "change", "amount"]
+
+REFERENCE = "reference"
+MOST_DIFFERENCES = 24
+"""The rows of differences that fit on a page below their exhibit."""
 COLOURS = {OWN: Colour.PLAN, UKRAINE_ALONE: Colour.UKRAINE, MONITORING_ONLY: Colour.MONITORING}
 """The colour of a framework and of its baselines."""
 
@@ -74,3 +79,21 @@ class Case:
     def in_sentence(self) -> str:
         """The `phrase`, or its default."""
         return self.phrase or f"for “{self.label}”"
+
+
+class Differences(NamedTuple):
+    """The differences of an exhibit's table, with the headings of their columns and the `notes` that explain them."""
+
+    cases: Sequence[Case] = ()
+    head: str = ""
+    case_head: str = ""
+    scale: Scale = "change"
+    notes: Sequence[str] = ()
+
+    def leading(self, most: int = MOST_DIFFERENCES) -> Differences:
+        """Return the first rows, and any later reference, with a note on those for which there is no room."""
+        shown = [*self.cases[:most], *[case for case in self.cases[most:] if case.text == REFERENCE][:1]]
+        if len(shown) == len(self.cases):
+            return self
+        note = f"The differences are those of {len(shown)} of the table's {len(self.cases)} rows."
+        return self._replace(cases=shown, notes=[*self.notes, note])

@@ -10,10 +10,10 @@ from itertools import product
 
 import numpy as np
 
-from analysis.charts.change_rows import Changes
+from analysis.charts.case_rows import Differences
+from analysis.charts.colours import BLACK
 from analysis.estimation.effects.factorial import Factor, Levels, Place, evenly_chosen
 from analysis.estimation.reported import NOTHING, Estimate
-from analysis.estimation.verdicts import Verdict
 from analysis.wording.labels import RELIABILITY
 from environment.support.formatting import unrounded
 
@@ -55,8 +55,8 @@ class FactorChart:
         Whether zero is marked.
     name, describe
         What a single curve is called, and how the value at its end is written.
-    changes, change_unit
-        The paired changes that are plotted with the levels, and their unit unless it is that of the levels.
+    differences
+        Those of the exhibit's table, which are plotted with the levels.
     labels_marks
         Whether the marks on the axis have their words beside them, instead of a number that the notes explain.
     starts_at_zero
@@ -73,8 +73,7 @@ class FactorChart:
     baselines: Mapping[str, Mapping[Place, Estimate]] = field(default_factory=dict)
     name: str = ""
     describe: Callable[[float], str] = "{:.3g}".format
-    changes: Changes = field(default_factory=dict)
-    change_unit: str = ""
+    differences: Differences = Differences()  # noqa: RUF009 - it is immutable
     labels_marks: bool = False
     starts_at_zero: bool = False
 
@@ -115,7 +114,9 @@ class FactorChart:
     @property
     def has_band(self) -> bool:
         """Whether intervals are drawn as a band instead of bars."""
-        return bool(self.along.axis) and (self.colour is None or not (self.over_sets or self.changes))
+        return bool(self.along.axis) and (
+            self.colour is None or not (self.over_sets or self.differences.cases)
+        )
 
     @property
     def has_values(self) -> bool:
@@ -125,8 +126,8 @@ class FactorChart:
     @cached_property
     def omits_intervals(self) -> bool:
         """Whether the intervals of the levels are left to the notes, because they would hide a clear change."""
-        has_change = any(row.verdict is Verdict.CHANGE for rows in self.changes.values() for row in rows)
-        if not (has_change and self.over_sets and self.along.axis):
+        has_change = any(case.colour == BLACK for case in self.differences.cases)
+        if self.labels_marks or not (has_change and self.over_sets and self.along.axis):
             return False
         if self.colour is not None and len(self.estimates) > MOST_BARS * len(self.panels):
             return True
@@ -170,7 +171,7 @@ class FactorChart:
 
     def notes(self) -> list[str]:
         """Return the key to the marks, and the number of design points for which there is no room."""
-        notes = self._marks_notes()
+        notes = [*self.differences.notes, *self._marks_notes()]
         shown = sum(
             place in self.estimates for panel in self.panels for own in self.series(panel) for place in own
         )

@@ -20,8 +20,7 @@ from matplotlib.transforms import Bbox, blended_transform_factory
 from scipy.optimize import isotonic_regression
 
 from analysis.charts.axes import axes_or_new, fills_figure, start_at_zero
-from analysis.charts.case_chart import GRID
-from analysis.charts.change_rows import Forest
+from analysis.charts.case_chart import GRID, DifferencePanel, divide
 from analysis.charts.colours import BLACK, GREY, SPARE, Colour
 from analysis.charts.factor_chart import MARKERS, FactorChart, split_source
 from analysis.charts.frame import BASELINE_LINES, in_percent, label_ends, plain
@@ -37,8 +36,9 @@ if TYPE_CHECKING:
     from matplotlib.lines import Line2D
 
 
-CHANGES_WIDTH = 3.0
-"""The width in inches of the changes, if they are beside the levels."""
+DIFFERENCES_WIDTH = 1.7
+"""The width in inches of the differences without their labels, if they are beside the levels."""
+MOST_PANELS_BESIDE = 6
 CURVE_HEIGHT = 3.8
 """The height in inches of a curve and its gain, without their heading."""
 SERIES_COLOURS = (Colour.PLAN, *SPARE)
@@ -65,12 +65,17 @@ def plot_chart(chart: FactorChart, ax: Axes | None, finding: str = "", notes: Se
     host = axes_or_new(ax, (drawing.full_width, drawing.height + heading))
     room = host.figure.bbox if fills_figure(host) else host.bbox
     drawing = _Drawing(chart, room.width / host.figure.dpi)
+    assumed = chart.along.reported if chart.labels_marks else None
     if finding:
-        add_heading(host, finding, notes, 72 * drawing.headroom)
-    if chart.changes:
+        add_heading(host, finding, notes, 72 * drawing.headroom if assumed is None else ASSUMED_HEIGHT)
+    if chart.differences.cases:
         _grow(host, drawing.height + heading)
-        drawing.add_changes(host)
+        drawing.add_differences(host)
     drawing.draw(host)
+    if chart.labels_marks:
+        drawing.write_marks(host)
+    if assumed is not None:
+        _mark_assumed(host, chart, assumed, remark=chart.case_words(assumed))
     return host
 
 
@@ -80,18 +85,15 @@ def plot_with_gain(
     """Draw a curve beside its gain over a baseline, and return the axes of the curve."""
     host = axes_or_new(ax, (WIDTH, CURVE_HEIGHT + heading_height(finding, notes)))
     add_heading(host, finding, notes, gap=0 if levels.along.reported is None else ASSUMED_HEIGHT)
-    figure, width = host.figure, host.figure.bbox.width / host.figure.dpi
-    grid = figure.add_gridspec(1, 2, width_ratios=(5, 4))
-    host.set_subplotspec(grid[0])
+    width = host.figure.bbox.width / host.figure.dpi
+    gain_axes = divide(host, (5, 4))
     left = _Drawing(replace(levels, labels_marks=True), width, share=0.6)
     left.draw(host)
     left.write_marks(host)
-    gain_axes = figure.add_subplot(grid[1])
     _Drawing(replace(gain, labels_marks=True), width, share=0.4).draw(gain_axes)
     if (assumed := levels.along.reported) is not None:
         _mark_assumed(host, levels, assumed, remark=levels.case_words(assumed))
         _mark_assumed(gain_axes, gain, assumed, remark=f"over {UKRAINE_ALONE}")
-    figure.sca(host)
     return host
 
 
@@ -114,7 +116,7 @@ def _mark_assumed(axes: Axes, chart: FactorChart, level: int, remark: str) -> No
 
 
 def plot_grid(ax: Axes | None, charts: Sequence[FactorChart], title: str, notes: Sequence[str]) -> Axes:
-    """Draw small charts in rows, each below the numbers of its leading changes, and with one legend."""
+    """Draw small charts in rows, each below the numbers of some differences, and with one legend."""
     host = axes_or_new(ax, (WIDTH if title else COLUMN_WIDTH, 1))
     width = (host.figure if fills_figure(host) else host).bbox.width / host.figure.dpi
     is_small = width > 5 and all(each.along.axis and len(each.panels) == 1 for each in charts)
@@ -152,12 +154,18 @@ class _Drawing:
 
     def __init__(self, chart: FactorChart, width: float, in_grid: bool = False, share: float = 1) -> None:
         self.chart, self.full_width, self.is_narrow, self.in_grid = chart, width, width < 5, in_grid
-        self.is_beside = bool(chart.changes) and width > 6 and len(chart.panels) < 3 and not in_grid
-        self.width = width = width - CHANGES_WIDTH * self.is_beside
+        self.is_beside = (
+            bool(chart.differences.cases)
+            and width > 6
+            and len(chart.panels) <= MOST_PANELS_BESIDE
+            and not in_grid
+        )
         self.font = 7 if self.is_narrow else 9
+        self.panel = DifferencePanel(chart.differences, self.font, 28 if self.is_beside else int(7 * width))
+        self.width = width = width - (DIFFERENCES_WIDTH + self.panel.margins) * self.is_beside
         self.line = 1.25 * self.font / 72
         along, count = chart.along, len(chart.panels)
-        most_columns = 2 if self.is_narrow and not along.axis else 3
+        most_columns = 2 if (self.is_narrow or self.is_beside) and not along.axis else 3
         across = len(chart.factors[[*chart.panels[0]][-1]].levels) if count > 1 else 1
         self.columns = math.ceil(
             across / math.ceil(across / most_columns)
@@ -197,12 +205,9 @@ class _Drawing:
         legend_rows = math.ceil(len(entries) / self._legend_columns(entries)) * _lines(entries) + (
             chart.colour is not None
         )
-        self.forest = Forest(chart.changes, self.wrap, 1.05 * CHANGES_WIDTH if self.is_beside else width)
-        self.changes_height = self.line * self.forest.height
-        self.below = self.changes_height + 6 * self.line if chart.changes else 0
-        plots = (
-            max(self.plot_height, self.changes_height) if self.is_beside else self.plot_height + self.below
-        )
+        self.below = self.panel.height + 5 * self.line if chart.differences.cases else 0
+        plots = max(self.plot_height, self.panel.height) if self.is_beside else self.plot_height + self.below
+        self.shown_height = plots if self.is_beside else 0
         has_legend = self.names[0] not in self.end_labels
         self.height = self.headroom + plots + (5.5 + 1.2 * legend_rows * has_legend) * self.line
 
@@ -221,36 +226,23 @@ class _Drawing:
 
     @property
     def summary(self) -> str:
-        """The leading changes as lines of text."""
-        heading, rows = next(iter(self.chart.changes.items()), ("", ()))
-        shown = evenly_chosen(sorted(rows, key=lambda row: row.change.value), MOST_CASES)
-        lines = [row.line(self.chart.change_unit) for row in rows if row in shown]
-        return "\n".join(self.wrap(text, 1.15 * self.plot_width) for text in (heading, *lines))
+        """The lowest, a middle and the highest difference as lines of text."""
+        differences = self.chart.differences
+        known = [case for case in differences.cases if case.estimate.is_known]
+        shown = evenly_chosen(sorted(known, key=lambda case: case.estimate.value), MOST_CASES)
+        lines = [f"{case.label}: {case.text}{', unclear' * case.hollow}" for case in known if case in shown]
+        return "\n".join(self.wrap(text, 1.15 * self.plot_width) for text in (differences.head, *lines))
 
-    def add_changes(self, host: Axes) -> None:
-        """Give part of the figure to the changes: beside the levels if there is room, and otherwise below them."""
-        font = min(self.font, 8)
-        indent = font / self.font * self.text_width(self.forest.labels) + 0.05
+    def add_differences(self, host: Axes) -> None:
+        """Give part of the figure to the differences: beside the levels if there is room, and otherwise below."""
         if self.is_beside:
-            widths = self.plot_width - self.ends_width, CHANGES_WIDTH - indent
-            grid = host.figure.add_gridspec(1, 2, width_ratios=widths, wspace=0.08)
-            levels, changes = grid[0], grid[1]
+            axes = divide(host, (self.plot_width - self.ends_width, DIFFERENCES_WIDTH))
         else:  # in a grid of its own, each has its own margins
             grid = host.figure.add_gridspec(2, height_ratios=(self.height - self.below, self.below))
-            levels, changes = (grid[row].subgridspec(1, 1)[0] for row in (0, 1))
-        host.set_subplotspec(levels)
-        axes = host.figure.add_subplot(changes)
-        self.forest.draw(axes, font, 72 * indent, self.is_beside * 0.5 * self.plot_height / self.line)
-        if unit := self.chart.change_unit:
-            in_percent(axes.xaxis, symbol="")
-        head = (
-            "Change in percentage points"
-            if unit
-            else self.wrap(f"change in {self.chart.label}", CHANGES_WIDTH)
-        )
-        axes.set_xlabel("\n".join([head, *self.forest.key]), size=font - 0.5, loc="right")
-        axes.tick_params(labelsize=self.font)
-        host.figure.sca(host)
+            host.set_subplotspec(grid[0].subgridspec(1, 1)[0])
+            axes = host.figure.add_subplot(grid[1].subgridspec(1, 1)[0])
+            host.figure.sca(host)
+        self.panel.draw(axes, self.shown_height)
 
     def wrap(self, text: str, width: float) -> str:
         letters = max(8, int(width * LETTERS / self.font))
@@ -301,7 +293,7 @@ class _Drawing:
         """Give the axis of the levels its least length, if the changes have a panel of their own."""
         limits = "ylim" if self.chart.along.axis else "xlim"
         low, high = getp(axes, limits)
-        if self.chart.changes and (missing := LEAST_SPAN * high - (high - low)) > 0:
+        if self.chart.differences.cases and (missing := LEAST_SPAN * high - (high - low)) > 0:
             top = high + missing / 2 if self.chart.unit is None else min(high + missing / 2, max(high, 1))
             axes.set(**{limits: (low - missing / 2, top)})
 
@@ -329,7 +321,9 @@ class _Drawing:
         """Draw estimates with their intervals. Several series are shifted slightly, so that their bars stay apart."""
         chart, count = self.chart, len(self.names)
         estimates = [chart.estimates.get(place, NOTHING) for place in places]
-        width, alpha = (0.6 * self.font, 0.2) if chart.changes and chart.over_sets else (self.font / 5, 0.5)
+        width, alpha = (
+            (0.6 * self.font, 0.2) if chart.differences.cases and chart.over_sets else (self.font / 5, 0.5)
+        )
         value, low, high = np.array([(each.value, *each.bounds(chart.over_sets)) for each in estimates]).T
         colour = (
             SERIES_COLOURS[number] if count <= len(MARKERS) else colormaps["viridis"](0.9 * number / count)

@@ -36,8 +36,8 @@ def plot_heat_map(chart: FactorChart, ax: Axes | None, finding: str = "", notes:
     axes, font = axes_or_new(ax, size), 10 if finding else 7
     if finding:
         add_heading(axes, finding, notes, 1.5 * font)
-    across, up = (chart.factors[number] for number in chart.order)
-    cells = {(place[chart.order[0]], place[chart.order[1]]): x for place, x in chart.estimates.items()}
+    across, up = chart.factors  # in the order of the design, so that all its heat maps have the same axes
+    cells = chart.estimates
     values = np.array([[cells.get((x, y), NOTHING).value for x in across.levels] for y in up.levels])
     most = np.nanmax(abs(values)) or 1
     if has_numbers(chart):

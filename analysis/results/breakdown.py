@@ -8,12 +8,12 @@ from dataclasses import replace
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.breakdown_exhibit import BreakdownExhibit
 from analysis.answers.exhibit import Exhibit
+from analysis.charts.case_rows import Differences
 from analysis.charts.factor_chart import FactorChart
 from analysis.estimation.effects.factorial import DesignCell, Factor, Layout, Place
 from analysis.estimation.reported import NOTHING, Estimate
 from analysis.results.plots.quantity_chart import ChartKind
 from analysis.results.quantity_results import QuantityResults
-from analysis.wording.notes import ADVICE, Note
 from analysis.wording.tables import Table, text_table
 
 MOST_COLUMNS = 4
@@ -64,8 +64,7 @@ class Breakdown(QuantityResults):
         )
 
     def _chart_notes(self, chart: FactorChart, kind: ChartKind) -> list[str]:
-        notes = [note for note in self._exhibit.notes() if Note.of(note).topic != ADVICE]
-        return [*super()._chart_notes(chart, kind), *notes]
+        return [*super()._chart_notes(chart, kind), *self._exhibit.notes()]
 
     def _chart(self, paired: bool) -> FactorChart:
         """Return the chart of the printed table or, if `paired`, of each part's difference from the first."""
@@ -99,8 +98,17 @@ class Breakdown(QuantityResults):
             baselines={} if paired else baselines,
             name=self._subject.tables.name,
             starts_at_zero=measure.starts_at_zero and not paired,
+            differences=Differences() if paired else self._differences,
             describe=lambda value: self._exhibit.numbers.number(value) + unit,
         )
+
+    @property
+    def _differences(self) -> Differences:
+        """The differences between the parts, which the table has for its main case."""
+        differences = self._exhibit.table.plotted.leading()
+        if len(self._cases) == 1:
+            return differences
+        return differences._replace(case_head=f"{self._by.head}, {self._exhibit.main_name}")
 
     def _chart_factors(self) -> list[Factor]:
         """Return a factor for the parts and, if anything else varies, one for the cases that are shown."""

@@ -329,6 +329,10 @@ class ChangeResults(ExperimentResults):
         return answer_over_assumptions(self.chosen, self.over_assumptions)
 
     def _usual_plot(self, ax: Axes | None) -> Axes:
+        from analysis.results.plots.table_chart import plot_ranked  # printing needs no Matplotlib
+
+        if isinstance(self._usual, AssumptionRanking):
+            return plot_ranked(ax, self._usual.table, self.finding(), self._usual.chart_notes)
         return self._usual.plot(ax)
 
     def plot_survival(self, ax: Axes | None = None, *, plain: bool = False) -> ChartAxes:

@@ -16,17 +16,28 @@ from analysis.answers.asking.experiment import Experiment
 from analysis.answers.comparison import Comparison
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_notes import boxed_notes, definition_notes
+from analysis.answers.exhibit_table import ExhibitTable
 from analysis.answers.number_rows import NumberRow
 from analysis.answers.reproduction import Reproduction
 from analysis.charts.axes import ChartAxes, is_divisible
+from analysis.charts.case_rows import Differences
 from analysis.charts.factor_chart import FactorChart
 from analysis.estimation.vocabulary import Selection
 from analysis.results.exports.quantity_rows import effects_frame, number_rows
-from analysis.results.plots.chart_notes import caption_notes, chart_notes, notes_below_chart
+from analysis.results.plots.chart_notes import (
+    caption_notes,
+    chart_notes,
+    interval_key,
+    notes_below_chart,
+    runs_note,
+    shared_warnings,
+)
+from analysis.results.plots.factor_tables import have_set_intervals
 from analysis.results.plots.quantity_chart import ChartKind, QuantityChart
 from analysis.results.quantity_subject import QuantitySubject
 from analysis.results.result import EstimateRow, Result
 from analysis.wording.assumptions import assuming
+from analysis.wording.notes import COST_NOTE
 from analysis.wording.table_files import csv_text
 from analysis.wording.tables import Table, caption_text
 from environment.errors import BadInput
@@ -159,7 +170,7 @@ class QuantityResults(Result):
     def plot(
         self, ax: Axes | None = None, *, plain: bool = False, paired: bool = False, kind: ChartKind = "auto"
     ) -> ChartAxes:
-        """Plot the level at every design point, and beside them the changes that the answer states.
+        """Plot the level at every design point, and beside them the differences of the exhibit's table.
 
         A given `ax` gets only the levels, unless it is alone in a figure with a constrained layout.
 
@@ -171,7 +182,7 @@ class QuantityResults(Result):
         Returns
         -------
         matplotlib.axes.Axes
-            The axes with the levels. Any panels are its ``child_axes``, and the changes are ``figure.axes[1]``.
+            The axes with the levels. Any panels are its ``child_axes``, and the differences are ``figure.axes[1]``.
 
         Examples
         --------
@@ -185,24 +196,43 @@ class QuantityResults(Result):
 
     def draw(self, ax: Axes | None, title: str, paired: bool = False, kind: ChartKind = "auto") -> ChartAxes:
         """Plot the quantity under a title. Without one, the chart is plain."""
-        from analysis.charts.factor_drawing import plot_chart, plot_with_gain  # printing needs no Matplotlib
+        from analysis.charts.factor_drawing import plot_chart  # printing needs no Matplotlib
         from analysis.charts.heat_map import plot_heat_map
 
-        chart = self._chart(paired)
-        has_room_for_panel = ax is None or is_divisible(ax)
-        if not has_room_for_panel:
-            chart = replace(chart, changes={})
+        if title and kind == "auto" and not paired and self._has_rows:
+            return self.draw_table(ax, title, self.comparison.table)
+        chart = self._chart(paired) if kind == "auto" else self._charts.chart(paired)
+        if not (ax is None or is_divisible(ax)):
+            chart = replace(chart, differences=Differences())
+        elif title and not paired and self._charts.is_survival_curve:
+            chart = replace(chart, labels_marks=True)
         draw = plot_heat_map if kind == "heatmap" else plot_chart
         if not title:
             return draw(chart, ax)
-        if kind == "auto" and not paired and has_room_for_panel:
-            gain = self._charts.gain_chart(chart)
-            if gain:
-                labelled_chart = replace(chart, labels_marks=True)
-                notes = notes_below_chart(self._subject, self._chart_notes(labelled_chart, kind))
-                return plot_with_gain(chart, gain, ax, title, notes)
-        notes = notes_below_chart(self._subject, self._chart_notes(chart, kind))
-        return draw(chart, ax, title, notes)
+        return draw(chart, ax, title, notes_below_chart(self._subject, self._chart_notes(chart, kind)))
+
+    @property
+    def _has_rows(self) -> bool:
+        """Whether the cases lie on no scale, and are a simple list."""
+        if self._experiment.layout.wanted or any(factor.axis for factor in self._factors):
+            return False
+        return len(self._factors) <= 1 or bool(self._facts.changes)
+
+    def draw_table(
+        self, ax: Axes | None, title: str, table: ExhibitTable, remarks: Sequence[str] = ()
+    ) -> ChartAxes:
+        """Plot a row for each case of the exhibit's table. A ranking or a long list has no panel of levels."""
+        from analysis.results.plots.table_chart import MOST_WITH_LEVELS, plot_ranked, plot_table
+
+        subject = self._subject
+        notes = [*remarks, runs_note(subject), *shared_warnings(subject)]
+        is_long = len(table.cases) > MOST_WITH_LEVELS or any(factor.ranking for factor in self._factors)
+        if is_long and table.plotted.cases:
+            notes += [COST_NOTE] if self.comparison.others.shows_cost else []
+            return plot_ranked(ax, table, title, notes_below_chart(subject, notes), self._measure.is_survival)
+        levels = self.comparison.factorial.estimates
+        key = interval_key(subject, levels, "Coloured bars", have_set_intervals(levels))
+        return plot_table(ax, self.comparison, table, title, notes_below_chart(subject, [key, *notes]))
 
     def caption(self, *, paired: bool = False, latex: bool = False, kind: ChartKind = "auto") -> str:
         """Return the text that a plain figure leaves out.
@@ -227,7 +257,7 @@ class QuantityResults(Result):
         True
         """
         self._check_kind(kind)
-        chart = self._chart(paired)
+        chart = self._chart(paired) if kind == "auto" else self._charts.chart(paired)
         if self._subject.ranges_alone or self._subject.has_differences(paired):
             topic = f"change in {self._topic}"
         else:
@@ -251,7 +281,17 @@ class QuantityResults(Result):
             raise BadInput("kind", kind, '"auto", because a heat map needs a grid of exactly two factors')
 
     def _chart(self, paired: bool) -> FactorChart:
-        return self._charts.chart(paired)
+        """Return the chart of the levels with the differences of the exhibit's table, unless it is `paired`."""
+        chart = self._charts.chart(paired)
+        if self._subject.has_differences(paired) or self._subject.ranges_alone:
+            return chart
+        table = self.comparison.table
+        differences = table.plotted.leading()
+        if self.factorial.in_own_units is self.factorial:
+            return replace(chart, differences=differences, describe=table.numbers.level)
+        return replace(
+            chart, differences=differences._replace(head=f"{table.level_head}: {differences.head}")
+        )
 
     def _chart_title(self) -> str:
         return (self._subject.ranges_alone or self).finding()

@@ -6,7 +6,7 @@ from functools import cached_property
 
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.comparison import Comparison
-from analysis.results.plots.effect_words import EffectWords
+from analysis.results.plots.effect_numbers import EffectNumbers
 from analysis.results.plots.factor_tables import FactorTables
 from analysis.results.range_results import RangeResults, ranged_points
 from environment.errors import BadInput
@@ -26,7 +26,7 @@ class QuantitySubject:
     scope
         That framework and the cases to which the question is restricted, as a phrase.
     words, tables
-        The wording of the effects, and their tables.
+        The numbers of a paper as text, and its tables.
     """
 
     def __init__(self, experiment: Experiment, quantity: str, baseline: str) -> None:
@@ -42,7 +42,7 @@ class QuantitySubject:
         self.framework = "" if self.measure.selection.arm else self.facts.only_subject
         framework_phrase = f"under {self.framework}" if self.framework else ""
         self.scope = " ".join(filter(None, [framework_phrase, experiment.scope]))
-        self.words = EffectWords(self.factorial)
+        self.words = EffectNumbers(self.factorial)
         only_case = self.measure.selection.arm or self.framework or experiment.scope
         self.tables = FactorTables(self.factorial, self.words, only_case)
 

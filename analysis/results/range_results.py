@@ -28,7 +28,6 @@ from analysis.estimation.verdicts import Verdict
 from analysis.estimation.vocabulary import Measure
 from analysis.results.result import EstimateRow, Result
 from analysis.storage.results_folder import ResultsFolder
-from analysis.wording.phrases import MONTE_CARLO
 from analysis.wording.setting_words import setting_label, value_words
 from environment.errors import BadInput
 from environment.support.plain_values import whole_number
@@ -178,7 +177,7 @@ class RangeResults(Result):
         return pd.DataFrame(rows, index=index, columns=list(COLUMNS))
 
     def plot(self, ax: Axes | None = None) -> ChartAxes:
-        """Plot the quantity at both ends of each range, as a tornado chart.
+        """Plot the quantity at both ends of each range, as a tornado chart, and the differences beside it.
 
         Parameters
         ----------
@@ -199,7 +198,7 @@ class RangeResults(Result):
 
         exhibit = self._exhibit
         answer = exhibit.exhibit()
-        notes = [f"Brackets: simultaneous {MONTE_CARLO}s.", *answer.conditions]
+        differences = exhibit.table.plotted
         measure = self.measure.for_chart
         name = measure.noun.removeprefix("the ")
         axis_labels = {"share": name, "change": f"{name}, percentage points", "amount": self.measure.axis}
@@ -208,11 +207,11 @@ class RangeResults(Result):
             [self._case(effect, exhibit) for effect in self.effects],
             finding=answer.results[0],
             axis_label=axis_labels[self.measure.kind],
-            notes=notes,
-            heads=["Difference" if measure.kind == "amount" else "Difference,\npercentage points"],
+            notes=answer.conditions,
             scale=self.measure.kind,
             bounds=self.measure.bounds,
             includes_zero=measure.starts_at_zero,
+            differences=differences._replace(cases=differences.cases[1::2]),  # the high ends
         )
 
     def estimate_rows(self) -> Iterator[EstimateRow]:
@@ -243,7 +242,6 @@ class RangeResults(Result):
         return Case(
             setting_label(effect.key),
             effect.change,
-            beside=[exhibit.table.difference_cell(difference)],
             colour=colour if difference.is_change else GREY,
             hollow=difference.verdict is Verdict.UNDECIDED,
             arrow=(

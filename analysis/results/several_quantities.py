@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import chain
 from typing import TYPE_CHECKING
 
 import pandas as pd
@@ -13,9 +12,9 @@ from analysis.answers.asking.experiment import Experiment
 from analysis.answers.comparison import joint_exhibit
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_notes import definition_notes
+from analysis.answers.exhibit_table import StackedTable
 from analysis.answers.number_rows import NumberRow
 from analysis.answers.reproduction import Reproduction
-from analysis.estimation.effects.factorial import Effect
 from analysis.estimation.vocabulary import Selection
 from analysis.results.plots.chart_notes import caption_notes, interval_key, runs_note, shared_warnings
 from analysis.results.plots.factor_tables import (
@@ -24,7 +23,6 @@ from analysis.results.plots.factor_tables import (
 from analysis.results.plots.quantity_chart import ChartKind
 from analysis.results.quantity_results import QuantityResults
 from analysis.results.result import EstimateRow
-from analysis.wording import phrases
 from analysis.wording.assumptions import assuming, assuming_briefly
 from analysis.wording.notes import unit_notes
 from analysis.wording.phrases import OVER_SETS
@@ -107,7 +105,7 @@ class SeveralQuantities(QuantityResults):
     def plot(
         self, ax: Axes | None = None, *, plain: bool = False, paired: bool = False, kind: ChartKind = "auto"
     ) -> ChartAxes:
-        """Plot the quantities in a grid, each below its changes; see `QuantityResults.plot`."""
+        """Plot the quantities in a grid, each below some of its differences; see `QuantityResults.plot`."""
         from analysis.charts.factor_drawing import plot_grid  # printing needs no Matplotlib
 
         self._check_kind(kind)
@@ -124,17 +122,17 @@ class SeveralQuantities(QuantityResults):
             raise BadInput("kind", kind, '"auto" for several quantities')
 
     def _panels(self, paired: bool) -> list[FactorChart]:
-        """Return a chart of each quantity. All have the same axis and colours, and the comparison of the title."""
-        leading_ends = [*map(_ends, self.factorial.stated[:1])]
+        """Return a chart of each quantity, with the differences of its design points. All have the same axis."""
+        tables = StackedTable([part.comparison.table for part in self._parts]).tables
         charts = []
-        for part in self._parts:
+        for part, table in zip(self._parts, tables, strict=True):
             chart = part._chart(paired)
-            comparisons = part.factorial.stated
-            if chart.changes:
-                effects = next((each for each in comparisons if _ends(each) in leading_ends), comparisons[0])
-                heading = part._subject.tables.heading(effects[0])
-                rows = [part._subject.tables.row(effect) for effect in effects]
-                chart = replace(chart, changes={heading: rows})
+            if chart.differences.cases:
+                rows = zip(table.cases, table.plotted.cases, strict=True)
+                cases = [case for row, case in rows if not row.is_baseline]
+                reference = next(row.label for row in table.cases if row.difference is None)
+                head = f"against {reference}: {table.plotted.head}"
+                chart = replace(chart, differences=table.plotted._replace(cases=cases, head=head, notes=()))
             charts.append(chart)
         return charts
 
@@ -159,13 +157,9 @@ class SeveralQuantities(QuantityResults):
             marks = "Shading" if chart.has_band else "Bars"
             if len(interval_kinds) > 1:
                 marks = f"{marks} for {part._measure.noun}"
-            notes.append(interval_key(part._subject, chart, marks))
+            notes.append(interval_key(part._subject, chart.estimates, marks, chart.over_sets))
         if len(charts_with_intervals) < len(charts):
             notes.append(f"Curves are drawn without {OVER_SETS}s where these would dwarf the changes.")
-        changes = [row.change for chart in charts.values() for row in chain(*chart.changes.values())]
-        if changes:
-            intervals = phrases.monte_carlo(*changes)
-            notes.append(f"Above each panel: changes with {intervals}s (simulation error only).")
         notes.append(runs_note(self._subject))
         for part, chart in charts.items():
             notes += [*chart.notes(), *shared_warnings(part._subject)]
@@ -175,8 +169,3 @@ class SeveralQuantities(QuantityResults):
         reproduction = super()._reproduction()
         reproduction.remark = self._python_remark(list(self.selection))
         return reproduction
-
-
-def _ends(comparison: Sequence[Effect]) -> tuple[int, int, int]:
-    """Return the factor of a comparison, and its two levels."""
-    return comparison[0].factor, comparison[0].start, comparison[0].end

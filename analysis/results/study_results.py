@@ -447,12 +447,14 @@ class Results(EffectAnalyses, SurvivalAnalyses, ExperimentResults):
                 yield EstimateRow(factor_values, name, selection.estimate(self.table, point))
 
     def _usual_plot(self, ax: Axes | None) -> Axes:
-        from analysis.results.plots.estimates_chart import plot_estimates  # printing needs no Matplotlib
+        from analysis.results.plots.threshold_chart import plot_threshold  # printing needs no Matplotlib
 
         self._check_plottable()
         if self.uncertainty:
             return self.uncertainty.plot(ax)
-        return plot_estimates(self.wording, ax, self.finding())
+        if isinstance(self._usual, ThresholdAnswer):
+            return plot_threshold(self._usual.search, ax)
+        return self._usual.plot(ax)
 
     def plot_survival(self, ax: Axes | None = None, *, plain: bool = False) -> ChartAxes:
         """Plot survival over time, with a curve for each line of the main table and its risk of direct war.

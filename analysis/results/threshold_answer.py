@@ -74,7 +74,7 @@ class ThresholdAnswer:
     """
 
     def __init__(self, experiment: Experiment, search: ThresholdSearch) -> None:
-        self._search = search
+        self.search = search
         self._experiment = experiment
         self._factorial = self._experiment.factorial(search.quantity, search.study.baseline)
         self._places = {cell.point: place for place, cell in self._experiment.layout.cells.items()}
@@ -89,7 +89,7 @@ class ThresholdAnswer:
     @cached_property
     def _numbers(self) -> NumberFormat:
         """The format of the levels, in which the target is not rounded to another, or to a level that differs."""
-        search = self._search
+        search = self.search
         levels = [self._level(point) for point in search.tested]
         apart = [(search.goal, self._level(point)) for point, gap in self._gaps.items() if gap.is_change]
         numbers = NumberFormat.of(search.measure.unit, [search.goal, *levels], apart)
@@ -100,7 +100,7 @@ class ThresholdAnswer:
 
     def finding(self) -> str:
         """Return the line on the threshold or, without one, on the number of values that meet the target."""
-        search = self._search
+        search = self.search
         quantity = search.measure.noun
         goal = f"{'at most' if search.is_ceiling else 'at least'} {search.goal_words}"
         if search.rival is not None:
@@ -116,12 +116,12 @@ class ThresholdAnswer:
 
     @property
     def _count_met(self) -> str:
-        met, tested = len(self._search.meeting_points), len(self._search.tested)
+        met, tested = len(self.search.meeting_points), len(self.search.tested)
         return f"{met or 'none'} of the {tested}"
 
     def _tested_rows(self) -> list[_CaseRow]:
         """Return a row for each tested value and for any threshold, in ascending order."""
-        search = self._search
+        search = self.search
         rows: list[_CaseRow] = []
         for point, name in self._names.items():
             is_assumed = search.is_as_reported(search.setting, search.tested[point])
@@ -138,7 +138,7 @@ class ThresholdAnswer:
 
     def _target_rows(self) -> list[_CaseRow]:
         """Return the reference row, in a list that is empty if the threshold is the reference."""
-        search = self._search
+        search = self.search
         if search.rival is not None:
             label = f"{search.framework_title(search.rival)}, {search.rival_value}"
             return [(TableCase(self._places[search.rival]), Row(label, search.goal, None))]
@@ -148,7 +148,7 @@ class ThresholdAnswer:
 
     def _baseline_rows(self) -> list[_CaseRow]:
         """Return a row for each baseline or, if it moves with the setting, one for each end of the range."""
-        search = self._search
+        search = self.search
         first, *_, last = search.tested
         rows: list[_CaseRow] = []
         for arm in CaseTable(self._experiment, self._factorial).arms_at(self._places[first]):
@@ -165,7 +165,7 @@ class ThresholdAnswer:
 
     def _pairs(self) -> list[CasePair]:
         """Return the lowest value with each other one, or the rival with each value that matches it."""
-        search = self._search
+        search = self.search
         if search.rival is None:
             start, *ends = search.tested
             against = ""
@@ -184,7 +184,7 @@ class ThresholdAnswer:
 
     def _notes(self) -> list[str]:
         """Return what qualifies the threshold, or why there is none."""
-        search = self._search
+        search = self.search
         status = search.threshold.status
         definitions = [ARRIVAL_NOTE] if search.setting == ARRIVAL else []
         if search.why_unused:
@@ -206,7 +206,7 @@ class ThresholdAnswer:
 
     def answer(self) -> Exhibit:
         """Return the exhibit."""
-        search, measure = self._search, self._search.measure
+        search, measure = self.search, self.search.measure
         rows = [*self._tested_rows(), *self._target_rows(), *self._baseline_rows()]
         others = OtherOutcomes(self._experiment, [measure], self._pairs())
         table = ExhibitTable(
@@ -229,9 +229,9 @@ class ThresholdAnswer:
         return replace(exhibit, numbers=self._number_rows)
 
     def _number_rows(self) -> Iterator[NumberRow]:
-        label = label_of(self._search.setting)
+        label = label_of(self.search.setting)
         unit = PERCENT if label.is_percentage else label.unit
-        yield NumberRow({}, f"threshold of {label.text}", unit or "number", self._search.threshold.estimate)
+        yield NumberRow({}, f"threshold of {label.text}", unit or "number", self.search.threshold.estimate)
         yield from compared_rows(self._factorial)
         yield from level_rows(self._experiment.factorial("survival"))
-        yield from table_numbers(self._search, self._experiment)
+        yield from table_numbers(self.search, self._experiment)

@@ -1,4 +1,4 @@
-"""The answer of a study that names no quantity: the general answer about survival, with a chart of its own."""
+"""The answer of a study that names no quantity: the general answer about survival, with further numbers."""
 
 from __future__ import annotations
 
@@ -17,14 +17,10 @@ from analysis.estimation.quantities import QUANTITIES
 from analysis.estimation.verdicts import is_change
 from analysis.results.quantity_results import QuantityResults
 from analysis.results.range_results import main_ranking
-from analysis.wording.assumptions import assuming_briefly
-from analysis.wording.phrases import capital
 from environment.support.formatting import format_points
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
-
-OVERLAP = "Bars can overlap despite a clear gain."
 
 
 class UsualAnswer:
@@ -49,34 +45,10 @@ class UsualAnswer:
         if len(self._factors) <= 1:
             yield from table_numbers(self._table, self._experiment)
 
-    def plot(self, ax: Axes | None, finding: str) -> Axes:
-        """Plot survival against what was swept or, in a comparison, beside each framework's risk of direct war."""
-        from analysis.charts.case_chart import plot_cases  # printing needs no Matplotlib
-
-        if any(factor.key != "framework" for factor in self._factors):
-            axes: Axes = self.general.draw(ax, finding)
-            return axes
-        facts = self._table
-        estimates = facts.table
-        survival = estimates.row(estimates.survival, facts.named)
-        low, _ = facts.interval(survival)
-        has_bars = low >= 0  # false for NaN, which means that there is no interval
-        notes = [
-            *assuming_briefly(facts.settings),
-            *facts.framework_definitions,
-            facts.basis_note("Bars"),
-            OVERLAP if has_bars else "",
-            *self.general.caveats(),
-        ]
-        cases = [facts.case(line) for line in facts.lines]
-        return plot_cases(
-            ax,
-            cases,
-            finding=finding,
-            axis_label=facts.survival_axis,
-            notes=notes,
-            heads=[capital(facts.war_head)],
-        )
+    def plot(self, ax: Axes | None) -> Axes:
+        """Plot survival in each case, and the differences of the table."""
+        axes: Axes = self.general.draw(ax, self.finding())
+        return axes
 
 
 class RankingAnswer(UsualAnswer):

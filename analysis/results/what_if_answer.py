@@ -15,29 +15,17 @@ from analysis.answers.other_outcomes import ATTACKS, LESSER_VIOLATIONS, VIOLENCE
 from analysis.answers.scheduled_days import scheduled_days
 from analysis.answers.study_facts import TableLine
 from analysis.answers.tidy import MAIN
-from analysis.answers.varied_assumptions import varied_rows, with_varied_assumptions
+from analysis.answers.varied_assumptions import varied_rows, varied_table, with_varied_assumptions
 from analysis.answers.without_effect import with_changes
-from analysis.charts.axes import is_divisible
-from analysis.charts.case_rows import Case
-from analysis.charts.change_rows import ChangeRow
 from analysis.estimation.effects.factorial import Factorial, Place
-from analysis.estimation.estimate_table import (
-    MONITORING_ONLY,
-    UKRAINE_ALONE,
-)
 from analysis.estimation.over_assumptions import OverAssumptions
 from analysis.estimation.reported import Estimate
-from analysis.estimation.verdicts import SMALL_SHARE, Verdict, verdict_of
-from analysis.results.plots.effect_numbers import EffectNumbers
 from analysis.results.quantity_results import QuantityResults
 from analysis.wording.assumptions import assuming_briefly
-from analysis.wording.phrases import capital, monte_carlo
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
-SURVIVAL_CHANGE = "change in survival"
-RANGE_KEY = "the mean and 90% of the results"
 CURVE_NAMES = {BEFORE: "without the change", AFTER: "with the change"}
 """What curves call the two stages. On an axis of time, "before" and "after" would seem to refer to days."""
 IN_OTHER_UNITS = "The runs under other assumptions are left out, because they give only that percentage."
@@ -73,16 +61,6 @@ class WhatIfAnswer:
             exhibit = with_varied_assumptions(self.general.comparison, self._varied)
         return replace(exhibit, numbers=self._numbers)
 
-    @property
-    def _interval_name(self) -> str:
-        """The name of the intervals of the differences, which are widened if there are several frameworks."""
-        return monte_carlo(*_changes_from_before(self.general.factorial).values())
-
-    def _label(self, point: int, stage: str) -> str:
-        if len(self._places) == 1:
-            return f"{stage} the change"
-        return f"{self._title(point)}, {stage}"
-
     def _title(self, point: int) -> str:
         return self._facts.title(TableLine(label="", point=point))
 
@@ -114,63 +92,13 @@ class WhatIfAnswer:
             yield from varied_rows(self._varied, case, survival.measure)
         yield from self.general.comparison.cases.numbers()
 
-    @property
-    def _chart_notes(self) -> list[str]:
-        return [*self._facts.framework_definitions, *self.general.caveats()]
-
     def plot(self, ax: Axes | None) -> Axes:
-        """Plot survival before and after the change, beside the risk of direct war and the difference."""
-        from analysis.charts.case_chart import plot_cases  # printing needs no Matplotlib
-        from analysis.charts.difference_panel import add_difference
-
-        cases = [self._case(point, stage) for point in self._places for stage in self._tables]
-        notes = [*assuming_briefly(self._experiment.settings), self.basis_note("Bars"), *self._chart_notes]
-        differences = self._differences()
-        ranges = []
-        if self._varied:
-            extent = Estimate(self._varied.effect.value, self._varied.effect.p05, self._varied.effect.p95)
-            numbers = self.general.comparison.numbers
-            entry = f"{numbers.signed(extent.value)} ({numbers.span(extent.low, extent.high)})"
-            ranges = [ChangeRow("under other assumptions", extent, entry, "", Verdict.CHANGE)]
-        has_panel = ax is None or is_divisible(ax)
-        if not has_panel:
-            lines = "; ".join(row.line("points") for row in differences)
-            notes.insert(0, f"{capital(lines)}. These are paired changes with {self._interval_name}s.")
-            notes[1:1] = [f"{capital(row.line('points'))}, {RANGE_KEY}." for row in ranges]
-        axes = plot_cases(
-            ax,
-            cases,
-            finding=self.finding(),
-            axis_label=self.general.factorial.measure.for_chart.noun,
-            notes=notes,
-            heads=[capital(self._facts.war_head)],
-        )
-        if has_panel:
-            key = [f"Upper line: {self._interval_name} (simulation error)", f"Lower line: {RANGE_KEY}"]
-            add_difference(axes, differences + ranges, key if ranges else [])
+        """Plot survival before and after the change, and the differences of the table."""
+        comparison = self.general.comparison
+        table = varied_table(comparison, self._varied) if self._varied else comparison.table
+        on_assumptions = self.answer().results[1:2] if self._varied else []
+        axes: Axes = self.general.draw_table(ax, self.finding(), table, on_assumptions)
         return axes
-
-    def _differences(self) -> list[ChangeRow]:
-        """Return the change in survival under each framework, as the table has it."""
-        factorial = self.general.factorial
-        changes = _changes_from_before(factorial)
-        numbers = EffectNumbers(factorial)
-        return [
-            ChangeRow(
-                case=SURVIVAL_CHANGE if len(self._places) == 1 else self._title(point),
-                change=changes[place],
-                entry=numbers.change_entry(changes[place]),
-                percentage="",
-                verdict=verdict_of(changes[place], SMALL_SHARE),
-            )
-            for point, place in self._places.items()
-        ]
-
-    def _case(self, point: int, stage: str) -> Case:
-        table = self._tables[stage]
-        baselines = {arm: table.survival_at(point, arm) for arm in (MONITORING_ONLY, UKRAINE_ALONE)}
-        case = table.case(TableLine(label="", point=point))
-        return replace(case, label=self._label(point, stage), baselines=baselines)
 
     def plot_survival(self, ax: Axes | None, plain: bool = False) -> Axes:
         """Plot survival over time under each framework, without and with the change."""
@@ -191,7 +119,8 @@ class WhatIfAnswer:
             *assuming_briefly(self._experiment.settings),
             self.basis_note(),
             *self._facts.risk_notes,
-            *self._chart_notes,
+            *self._facts.framework_definitions,
+            *self.general.caveats(),
         ]
         return plot_curves(ax, curves, "" if plain else self.finding(), notes)
 

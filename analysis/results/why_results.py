@@ -19,7 +19,7 @@ from analysis.estimation.effects.mechanisms import (
 )
 from analysis.estimation.reported import NOTHING, Estimate
 from analysis.results.result import EstimateRow, Result
-from analysis.wording.phrases import MONTE_CARLO
+from analysis.wording.phrases import capital
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -142,20 +142,16 @@ class WhyResults(Result):
         from analysis.charts.case_chart import plot_cases  # printing needs no Matplotlib
 
         effects, exhibit = self.effects, self.effect_exhibit
-        cases = [self._case(key, change.effect) for key, change in effects.shown.items()]
-        key = [CHART_KEY if self.folder else "", f"Bars: {MONTE_CARLO}s, where runs suffice."]
-        label = f"change in {effects.measure.for_chart.label}"
-        is_scaled = effects.is_relative or effects.measure.scale > 1
-        if is_scaled:
-            label = f"{label}, {'%' if effects.is_relative else 'percentage points'}"
+        differences = effects.table.plotted
+        rows = zip(effects.shown, differences.cases, strict=False)  # there may be no differences
         axes = plot_cases(
             ax,
-            cases,
+            [self._case(key, case) for key, case in rows],
             finding=self.finding(),
-            axis_label=label,
-            notes=[*key, *exhibit.conditions],
-            heads=["Difference"],
-            scale="change" if is_scaled else "amount",
+            axis_label=f"{effects.measure.for_chart.label}: {differences.head}",
+            notes=[CHART_KEY if self.folder else "", *differences.notes, *exhibit.conditions],
+            heads=[capital(differences.head.replace(" (", "\n("))],
+            scale=differences.scale,
         )
         if self.folder:
             whole_effect = self.changes[NONE].effect.value
@@ -171,18 +167,15 @@ class WhyResults(Result):
             )
         return axes
 
-    def _case(self, key: str, effect: Estimate) -> Case:
+    def _case(self, key: str, case: Case) -> Case:
         """Return a row of the chart: black with all mechanisms, blue if the answer cites it, and otherwise grey."""
         colour = GREY
         if key in LABELS:
             colour = BLACK
         elif key in (DETERRENCE, self.mechanism):
             colour = Colour.PLAN
-        size = self.effects.table.difference_numbers.signed(effect.value)
-        if self.effects.is_relative and effect.is_known:
-            size += "%"
         label = LABELS.get(key) or f"effect left if {label_of_switch(key)}"
-        return Case(label, effect, text="", beside=[size], colour=colour)
+        return replace(case, label=label, text="", beside=[case.text or ""], colour=colour)
 
     def _reproduction(self) -> Reproduction:
         return self.reproduction

@@ -11,7 +11,9 @@ from typing import TYPE_CHECKING, NamedTuple
 from matplotlib.colors import LinearSegmentedColormap, to_hex
 from matplotlib.patches import Patch
 
-from analysis.charts.axes import axes_or_new
+from analysis.charts.axes import axes_or_new, is_divisible
+from analysis.charts.case_chart import DifferencePanel, divide
+from analysis.charts.case_rows import Differences
 from analysis.charts.colours import BLACK, COMPROMISE, Colour
 from analysis.charts.frame import in_percent, plain
 from analysis.charts.heading import COLUMN_WIDTH, NARROW, WIDTH, add_heading, heading_height
@@ -37,18 +39,19 @@ KEY_LINE = 0.66
 """The height of a line of a legend, in rows."""
 TITLE_LINE = 0.9
 KEY_LETTERS = 48
-REMARK_LETTERS = 100
+REMARK_LETTERS = 50
 CASE_LETTERS = 26
 LEAST_LABELLED = 0.035
 """The smallest share that has room for its number."""
 
 
 class ChartWords(NamedTuple):
-    """The title of a chart, a remark for each issue that has one, and the notes. A plain chart has none."""
+    """The title of a chart, a remark for each issue that has one, the notes and the differences."""
 
     title: str = ""
     remarks: Mapping[str, str] = {}
     notes: Sequence[str] = ()
+    differences: Differences = Differences()
 
 
 class Segment(NamedTuple):
@@ -86,7 +89,7 @@ class _Panel:
         longest_column = max(
             sum(lines[first : first + per_column]) for first in range(0, len(lines), per_column)
         )
-        self.remark_lines = textwrap.wrap(remark, REMARK_LETTERS)
+        self.remark_lines = textwrap.wrap(remark, columns * REMARK_LETTERS)
         self.key_top = TITLE_LINE + KEY_LINE * len(self.remark_lines)
         self.key_height = self.key_top + KEY_LINE * longest_column + 0.2
         self.labels: dict[float, str] = {}
@@ -163,14 +166,18 @@ def plot_terms(
     ax: Axes | None, terms: Terms, issues: Sequence[Issue], places: Sequence[Place], words: ChartWords
 ) -> Axes:
     """Plot the options of some issues at some design points, and return the axes."""
-    title, remarks, notes = words
+    title, remarks, notes, differences = words
+    has_differences = bool(differences.cases) and (ax is None or is_divisible(ax))
+    notes = [*differences.notes, *notes] if has_differences else notes
     width = WIDTH if title else COLUMN_WIDTH
     is_narrow = width < NARROW
-    columns = 1 if is_narrow else 2
+    columns = 1 if is_narrow or has_differences else 2
     panels = [_Panel(terms, issue, places, remarks.get(issue.name, ""), columns) for issue in issues]
     rows = sum(panel.height for panel in panels)
-    axes = axes_or_new(ax, (width, ROW * rows + 0.6 + heading_height(title, notes)))
     font = 6.5 if is_narrow else 8
+    beside = DifferencePanel(differences, font, CASE_LETTERS)
+    height = max(ROW * rows, beside.height)
+    axes = axes_or_new(ax, (width, height + 0.6 + heading_height(title, notes)))
     labels: dict[float, str] = {}
     top = 0.0
     for panel in panels:
@@ -180,8 +187,14 @@ def plot_terms(
     axes.set_yticks(list(labels), list(labels.values()), size=font)
     axes.set(xlim=(0, 1), ylim=(rows - 0.5, 0), xlabel="share of all talks")
     if pair := terms.leading_pair:
-        axes.set_ylabel(plain(terms.layout.factors[pair.factor].head))
+        axes.set_ylabel(
+            plain(textwrap.fill(terms.layout.factors[pair.factor].head, int(12 * height))), size=font
+        )
     in_percent(axes.xaxis)
     axes.tick_params(left=False)
     axes.spines[["top", "right", "left"]].set_visible(False)
-    return add_heading(axes, title, notes) if title else axes
+    if title:
+        add_heading(axes, title, notes)
+    if has_differences:
+        beside.draw(divide(axes, (2, 1)), height)
+    return axes

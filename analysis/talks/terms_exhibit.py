@@ -15,6 +15,7 @@ from analysis.answers.exhibit_notes import exhibit_of
 from analysis.answers.exhibit_table import ExhibitTable, Row
 from analysis.answers.other_outcomes import MOST_LINES
 from analysis.answers.patterns import Pattern, change_line, in_brackets
+from analysis.charts.case_rows import REFERENCE, Differences
 from analysis.estimation.effects.factorial import Effect, Factorial, Place, evenly_chosen
 from analysis.estimation.reported import NOTHING
 from analysis.estimation.talks_quantities import issue_key
@@ -184,6 +185,22 @@ class TermsExhibit:
         names = [name if place == places[0] else "" for name in self._blocks for place in places]
         rows = [[name, *row] for name, row in zip(names, table.rows, strict=True)]
         return ["terms", *table.heads], rows
+
+    @property
+    def differences(self) -> Differences:
+        """The differences of the table for a chart, each under the name of its share."""
+        places = self.places(MOST_ROWS // len(self._blocks))
+        differences = self._table(places).plotted
+        names = [name for name in self._blocks for _ in places]
+        rows = [row for row in zip(names, differences.cases, strict=False) if row[1].estimate.is_known]
+        if not rows:
+            return Differences()
+        references = dict.fromkeys(case.label for case in differences.cases if case.text == REFERENCE)
+        cases = [
+            replace(case, label=name if len(places) == 2 else f"{name}, {case.label}") for name, case in rows
+        ]
+        note = f"The reference is {listed([f'“{label}”' for label in references], 'or')}."
+        return differences._replace(cases=cases, case_head="", notes=[note, *differences.notes]).leading()
 
     def _notes(self) -> list[str]:
         """Return the notes on options that always or never occur, on further issues that move, and any advice."""

@@ -15,6 +15,7 @@ import pandas as pd
 from analysis.estimation.point_columns import Row, joined
 from analysis.wording.latex_signs import SIGNS
 from analysis.wording.named_numbers import NamedEstimate, finite
+from analysis.wording.notes import ADVICE, Note, Rank, in_brief
 from analysis.wording.setting_words import setting_label
 from analysis.wording.table_files import csv_text
 from environment.errors import BadInput
@@ -243,8 +244,10 @@ def latex_text(text: object) -> str:
 
 
 def caption_text(sentences: Iterable[str], latex: bool) -> str:
-    """Join the sentences of a caption, as plain text or for LaTeX."""
-    text = " ".join(filter(None, sentences))
+    """Join the sentences of a caption, as plain text or for LaTeX. Caveats are brief, and advice is left out."""
+    notes = [Note.of(sentence) for sentence in sentences if sentence]
+    definitions = [note for note in notes if note.rank > Rank.CAVEAT and note.topic != ADVICE]
+    text = " ".join([*in_brief(note for note in notes if note.rank <= Rank.CAVEAT), *definitions])
     return latex_text(text) if latex else text
 
 

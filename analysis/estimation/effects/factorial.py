@@ -627,10 +627,6 @@ class Factorial:
         verdicts = {effect.verdict for effect in self.listed if effect.factor == factor}
         return verdicts == {Verdict.SMALL}
 
-    def starts_from_few_runs(self, effect: Effect) -> bool:
-        """Return whether an effect starts from a level that is too poorly known to be the base of a percentage."""
-        return any(self.estimates[place].few_runs for place in effect.points.get(effect.start, ()))
-
     @cached_property
     def in_own_units(self) -> Factorial:
         """The quantity itself or, for a percentage of a poorly known baseline, the difference from that baseline."""

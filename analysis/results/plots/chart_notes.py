@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from analysis.answers.exhibit_notes import WIDENED, boxed_notes
 from analysis.charts.factor_chart import FactorChart
 from analysis.estimation.arms import YEAR
+from analysis.estimation.effects.factorial import Place
+from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import describe_horizon
 from analysis.results.plots.quantity_chart import ChartKind
 from analysis.results.quantity_subject import QuantitySubject
@@ -42,15 +44,11 @@ def chart_notes(subject: QuantitySubject, chart: FactorChart, kind: ChartKind) -
     if kind == "heatmap":
         return [_heat_map_key(subject, chart), runs_note(subject), *shared_warnings(subject)]
     if chart.omits_intervals:
-        key = _example_interval(subject, chart)
+        key = _example_interval(chart)
     else:
         marks = "Shading" if chart.has_band else "Coloured bars"
-        key = interval_key(subject, chart, marks)
-    key_notes = [key]
-    has_levels_and_changes = bool(chart.changes) and len(subject.factors) == 1
-    if has_levels_and_changes:
-        key_notes += subject.words.rounding_notes(subject.factorial.listed)
-    return [*key_notes, runs_note(subject), *chart.notes(), *shared_warnings(subject)]
+        key = interval_key(subject, chart.estimates, marks, chart.over_sets)
+    return [key, runs_note(subject), *chart.notes(), *shared_warnings(subject)]
 
 
 def caption_notes(subject: QuantitySubject) -> list[str]:
@@ -64,12 +62,14 @@ def caption_notes(subject: QuantitySubject) -> list[str]:
     return notes
 
 
-def interval_key(subject: QuantitySubject, chart: FactorChart, marks: str) -> str:
-    """Return what the `marks` of a chart's intervals, such as "Shading", mean."""
-    if chart.over_sets:
+def interval_key(
+    subject: QuantitySubject, levels: Mapping[Place, Estimate], marks: str, over_sets: bool
+) -> str:
+    """Return what the `marks` of the intervals of some levels, such as "Shading", mean."""
+    if over_sets:
         sets = "parameter sets and the given ranges" if subject.facts.ranges else "parameter sets"
         return f"{marks}: {OVER_SETS}s over {sets}."
-    estimates = chart.estimates.values()
+    estimates = levels.values()
     if all(math.isnan(estimate.low) for estimate in estimates):
         return "There are too few runs for intervals."
     return f"{marks}: {monte_carlo(*estimates)}s (simulation error only)."
@@ -79,19 +79,18 @@ def _heat_map_key(subject: QuantitySubject, chart: FactorChart) -> str:
     from analysis.charts.heat_map import has_numbers  # printing needs no Matplotlib
 
     if has_numbers(chart):
-        return interval_key(subject, chart, "Small numbers")
+        return interval_key(subject, chart.estimates, "Small numbers", chart.over_sets)
     return "The table has the intervals."
 
 
-def _example_interval(subject: QuantitySubject, chart: FactorChart) -> str:
+def _example_interval(chart: FactorChart) -> str:
     """Return a sentence on the interval of the highest level at the end of the axis, for a chart without any."""
     axis_index = chart.order[0]
     estimates = chart.estimates
     places_with_intervals = [place for place, estimate in estimates.items() if estimate.p05 < estimate.p95]
     last_place = max(places_with_intervals, key=lambda place: (place[axis_index], estimates[place].value))
     example = estimates[last_place]
-    value = subject.words.level(example.value)
-    low, high = subject.words.level(example.p05), subject.words.level(example.p95)
+    value, low, high = map(chart.describe, (example.value, example.p05, example.p95))
     return f"Levels are uncertain: {value} could be {low} to {high} ({OVER_SETS} over parameter sets)."
 
 

@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from functools import cached_property
 from itertools import chain
 
-from analysis.estimation.effects.factorial import Effect, Factorial, extremes
+from analysis.estimation.effects.factorial import Factorial, extremes
 from analysis.estimation.quantities import RISKS
 from analysis.estimation.reported import Estimate
-from analysis.estimation.vocabulary import POINTS
-from analysis.wording.notes import BEFORE_ROUNDING
 from environment.support.formatting import MISSING, fixed, format_percent
 
 MOST_DIGITS = 6
@@ -30,9 +28,7 @@ class EffectNumbers:
 
     def __init__(self, factorial: Factorial) -> None:
         self._factorial = factorial
-        self._factors = factorial.layout.factors
         self._measure = factorial.measure
-        self._change_unit = POINTS if self._measure.scale > 1 else self._measure.unit
 
     @cached_property
     def _digits(self) -> int:
@@ -71,15 +67,10 @@ class EffectNumbers:
         return False
 
     def _blurs_leading_effect(self, digits: int) -> bool:
-        """Return whether rounding leaves a quoted change with a single digit, or contradicts its percentage."""
-        if not self._factorial.stated:
-            return False
-        for effect in extremes(self._factorial.stated[0]):
-            if effect.change.is_clear:
-                has_one_digit = self._measure.scale * abs(effect.change.value) * 10**digits < 10
-                if has_one_digit or not self._gives_percentage(effect, digits):
-                    return True
-        return False
+        """Return whether rounding leaves a leading change with a single digit."""
+        effects = extremes(self._factorial.stated[0]) if self._factorial.stated else []
+        sizes = [abs(effect.change.value) for effect in effects if effect.change.is_clear]
+        return any(self._measure.scale * size * 10**digits < 10 for size in sizes)
 
     @property
     def _least_digits(self) -> int:
@@ -172,48 +163,3 @@ class EffectNumbers:
         """Return a change in the quantity, with its sign."""
         number = self._measure.number(change, self._change_digits, signed=True)
         return f"{number} points" if self._measure.scale > 1 else number
-
-    def percentage(self, effect: Effect) -> str:
-        """Return a clear change of an amount in per cent of its start; empty for a share, or below 1%.
-
-        From 200%, for a fall to zero, or from a poorly known start, the two levels say it better.
-        """
-        start = effect.means[effect.start]
-        size = abs(effect.change.value)
-        is_amount = self._measure.kind == "amount" and self._measure.bounds[0] >= 0
-        if not (is_amount and effect.change.is_clear) or self._factorial.starts_from_few_runs(effect):
-            return ""
-        is_moderate = start / 100 <= size < 2 * start
-        if not is_moderate or effect.means[effect.end] == 0:
-            return ""
-        return f"{fixed(100 * size / start, 0)}%"
-
-    def _rounded_levels(self, effect: Effect, digits: int) -> tuple[float, float]:
-        """Return the two levels of an effect as a reader sees them."""
-        old = self._measure.number(effect.means[effect.start], digits)
-        new = self._measure.number(effect.means[effect.end], digits)
-        return float(old), float(new)
-
-    def _gives_percentage(self, effect: Effect, digits: int) -> bool:
-        """Return whether a reader gets the effect's `percentage`, if it has one, from its rounded levels."""
-        old, new = self._rounded_levels(effect, digits)
-        percentage = self.percentage(effect)
-        if not percentage:
-            return True
-        if old <= 0:
-            return False
-        stated_percent = float(percentage.removesuffix("%"))
-        implied_percent = 100 * abs(new / old - 1)
-        return abs(implied_percent - stated_percent) < 0.5
-
-    def rounding_notes(self, effects: Sequence[Effect]) -> list[str]:
-        """Return a note that some changes differ from those of the printed levels, in a list that may be empty."""
-        clear_effects = [effect for effect in effects if effect.change.is_clear]
-        if all(self._gives_change(effect) or self._factorial.is_averaged(effect) for effect in clear_effects):
-            return []
-        return [BEFORE_ROUNDING]
-
-    def _gives_change(self, effect: Effect) -> bool:
-        """Return whether the rounded levels of an effect differ by its change, when that is rounded as they are."""
-        old, new = self._rounded_levels(effect, self._digits)
-        return math.isclose(new - old, float(self._number(effect.change.value)), abs_tol=1e-9)

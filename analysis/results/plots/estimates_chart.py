@@ -1,7 +1,8 @@
-"""The main figure of a sweep or a comparison, in the form that suits its answer."""
+"""The main figure of a published study, whose stored estimates lack the differences between most of its cases."""
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from matplotlib.figure import Figure
@@ -9,12 +10,14 @@ from matplotlib.figure import Figure
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.main_table import MainTable
 from analysis.answers.ranking import Ranking
-from analysis.answers.threshold_search import ThresholdSearch
 from analysis.charts.axes import RESIZABLE, title_of
 from analysis.charts.case_chart import plot_cases
+from analysis.charts.factor_drawing import plot_with_gain
 from analysis.charts.frame import house_style, rendered
-from analysis.results.plots.threshold_chart import plot_threshold
-from analysis.results.usual_answer import UsualAnswer
+from analysis.results.plots.chart_notes import chart_notes, notes_below_chart
+from analysis.results.plots.quantity_chart import QuantityChart
+from analysis.results.quantity_results import QuantityResults
+from analysis.results.quantity_subject import QuantitySubject
 from analysis.wording.assumptions import assuming_briefly
 from analysis.wording.notes import COST_NOTE, ONLY_ERROR
 from analysis.wording.phrases import capital
@@ -35,15 +38,13 @@ def draw_estimates(table: MainTable, finding: str) -> dict[str, bytes]:
     with house_style():
         figure = Figure(layout="constrained")
         figure.set_label(RESIZABLE)
-        axes = plot_estimates(table, figure.subplots(), finding)
+        axes = _plot(table, figure.subplots(), finding)
         title = title_of(axes)
         return rendered(figure, NAME, title, title)
 
 
-def plot_estimates(table: MainTable, ax: Axes | None, finding: str) -> Axes:
-    """Plot survival with its interval, under the title `finding`."""
-    if isinstance(table, ThresholdSearch):
-        return plot_threshold(table, ax)
+def _plot(table: MainTable, ax: Axes | None, finding: str) -> Axes:
+    """Plot a ranking, a comparison, or a curve of survival beside the partners' contribution."""
     if isinstance(table, Ranking):
         label = f"change in {table.survival_axis}, points"
         notes = [BRIEF_NOTES.get(note, note) for note in table.ranking_notes("Bars")]
@@ -58,4 +59,12 @@ def plot_estimates(table: MainTable, ax: Axes | None, finding: str) -> Axes:
             heads=("Change,\npoints", capital(table.war_head), "Cost\nper year"),
             scale="change",
         )
-    return UsualAnswer(Experiment.of(table), table).plot(ax, finding)
+    experiment = Experiment.of(table)
+    subject = QuantitySubject(experiment, "survival", baseline="")
+    charts = QuantityChart(subject)
+    if not charts.is_survival_curve:
+        axes: Axes = QuantityResults(experiment, "survival").draw(ax, finding)
+        return axes
+    levels = replace(charts.chart(paired=False), labels_marks=True)
+    notes = notes_below_chart(subject, chart_notes(subject, levels, "auto"))
+    return plot_with_gain(levels, charts.gain_chart(levels), ax, finding, notes)

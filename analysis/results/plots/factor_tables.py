@@ -1,4 +1,4 @@
-"""Tabulate one quantity by the factors of its design, for a paper and for the changes beside a chart."""
+"""Tabulate one quantity by the factors of its design, for a paper."""
 
 from __future__ import annotations
 
@@ -7,19 +7,12 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from analysis.charts.change_rows import ChangeRow
-from analysis.estimation.effects.factorial import Effect, Factorial, Place, extremes, one_for_each_factor
+from analysis.estimation.effects.factorial import Factorial, Place
 from analysis.estimation.reported import NOTHING, Estimate
 from analysis.estimation.vocabulary import BASELINES
-from analysis.results.plots.effect_words import EffectWords
+from analysis.results.plots.effect_numbers import EffectNumbers
 from analysis.wording.phrases import MONTE_CARLO, OVER_RANGES, OVER_SETS, monte_carlo
 from analysis.wording.tables import Table, text_table
-from environment.support.formatting import listed
-
-MOST_CHANGES = 12
-"""The most changes in one quantity that a table or a chart has room for."""
-CROWDED_CHANGES = 6
-"""The number of changes beyond which a chart keeps only one comparison for each factor."""
 
 BARE_NUMBERS = re.compile(r"[-\d.,;\s]+")
 
@@ -44,7 +37,7 @@ class FactorTables:
     """The tables of a `Factorial`. `name` is what a design without factors is called."""
 
     factorial: Factorial
-    words: EffectWords
+    words: EffectNumbers
     name: str
 
     def by_point(self) -> Table:
@@ -126,76 +119,6 @@ class FactorTables:
             else:
                 entries.append(self.words.change_entry(change))
         return _TextColumn(head, entries)
-
-    def shown_effects(self) -> list[list[Effect]]:
-        """Return the stated effects for which there is room. A comparison always keeps its extreme cases."""
-        comparisons = self.factorial.stated
-
-        def row_count(most_cases: int) -> int:
-            return sum(min(len(effects), most_cases) for effects in comparisons)
-
-        most_cases = MOST_CHANGES
-        while most_cases > 2 and row_count(most_cases) > MOST_CHANGES:
-            most_cases -= 1
-        return [extremes(effects, most_cases) for effects in comparisons]
-
-    def heading(self, effect: Effect) -> str:
-        """Return what a comparison varies, and by what its cases differ."""
-        factors = self.factorial.layout.factors
-        factor = factors[effect.factor]
-        varied_heads = [factors[index].head for index in effect.within if not factors[index].has_reference]
-        if factor.has_reference or factor.has_clauses:
-            parts = [self.words.course(effect)]
-        else:
-            parts = [f"{factor.head} from {self.words.span(effect)}"]
-        if varied_heads:
-            parts.append(f"by {listed(varied_heads)}")
-        if self.factorial.is_averaged(effect):
-            parts.append("on average")
-        heading = ", ".join(part for part in parts if part)
-        is_largest = self.words.covers_all_levels(effect) and not factor.has_reference
-        return f"{heading} (its largest change)" if is_largest else heading
-
-    def row(self, effect: Effect, label: str = "") -> ChangeRow:
-        """Return an effect with its numbers. The default label is its case."""
-        factors = self.factorial.layout.factors
-        words = self.words
-        if not label:
-            label = ", ".join(factors[index].labels[level] for index, level in effect.within.items())
-        return ChangeRow(
-            case=label,
-            change=effect.change,
-            entry=words.change_entry(effect.change),
-            percentage=words.percentage(effect),
-            verdict=effect.verdict,
-        )
-
-    def change_rows(self) -> dict[str, list[ChangeRow]]:
-        """Return a chart's changes by heading: the stated ones or, for a single factor, those at every level."""
-        factors = self.factorial.layout.factors
-        if len(factors) == 1 and len(self.factorial.listed) > 1:
-            return self._changes_from_reference()
-        shown = self.shown_effects()
-        if sum(map(len, shown)) > CROWDED_CHANGES and not self.factorial.compared_factors:
-            shown = one_for_each_factor(shown)
-        rows = {}
-        for effects in shown:
-            heading = self.heading(effects[0])
-            rows[heading] = [self.row(effect) for effect in effects]
-        return rows
-
-    def _changes_from_reference(self) -> dict[str, list[ChangeRow]]:
-        """Return the changes from the reference level of the only factor to its other levels, under one heading."""
-        factor = self.factorial.layout.factors[0]
-        reference = self.factorial.reference(0)
-        from_reference = [effect for effect in self.factorial.listed if effect.start == reference]
-        from_reference.sort(key=lambda effect: effect.end)
-        effects = extremes(from_reference, MOST_CHANGES)
-        start = factor.quoted(effects[0].start)
-        if factor.has_clauses:
-            start = f"“{start}”"
-        rows = [self.row(effect, label=factor.labels[effect.end]) for effect in effects]
-        return {f"compared with {start}": rows}
 
     def _column(self) -> _TextColumn:
         head, estimates = self.factorial.measure.axis, self.factorial.estimates

@@ -6,7 +6,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Literal, NamedTuple
 
-from analysis.charts.change_rows import ChangeRow
 from analysis.charts.factor_chart import FactorChart
 from analysis.estimation.effects.factorial import MOST_CASES, ONLY_PLACE, Factor, Place
 from analysis.estimation.estimate_table import UKRAINE_ALONE
@@ -19,7 +18,7 @@ from analysis.wording.setting_words import axis_label, setting_label, whole_year
 type ChartKind = Literal["auto", "heatmap"]
 
 CURVE_POINTS = 5
-"""The fewest values of a factor for which survival is plotted as a curve, with the gain beside it."""
+"""The fewest values of a factor for which survival is plotted as a curve with labelled marks."""
 
 
 class _Content(NamedTuple):
@@ -78,7 +77,6 @@ class QuantityChart:
         is_paired = self.subject.has_differences(paired)
         content = self._content(is_paired)
         shows_changes = bool(content.change_name)
-        shows_effect = is_paired or measure.is_relative or self._is_survival_curve
         shows_baselines = bool(self._factors) and not is_paired
         is_percentage = measure.scale > 1
         tick_unit = "%" if measure.unit == "%" and not shows_changes else ""  # percentage points have no sign
@@ -93,8 +91,6 @@ class QuantityChart:
             baselines=self._factorial.baselines if shows_baselines else {},
             name=self.subject.tables.name if self._factors else "",
             describe=words.difference if shows_changes else words.level,
-            changes={} if shows_effect else self._change_rows(),
-            change_unit="points" if is_percentage else "",
             starts_at_zero=measure.starts_at_zero and not shows_changes,
         )
 
@@ -140,13 +136,9 @@ class QuantityChart:
         levels = {name: estimates[ONLY_PLACE] for name, estimates in estimates_by_case.items()}
         return _as_rows("case", levels)
 
-    def gain_chart(self, levels: FactorChart) -> FactorChart | None:
-        """Return the chart of the partners' contribution, which stands beside a curve of survival; otherwise None."""
-        if not (self._is_survival_curve and UKRAINE_ALONE in self._factorial.baselines):
-            return None
+    def gain_chart(self, levels: FactorChart) -> FactorChart:
+        """Return the chart of the partners' contribution, to stand beside a curve of survival."""
         gain = self._factorial.selecting(baseline=UKRAINE_ALONE)
-        if not gain.known:
-            return None
         return FactorChart(
             factors=levels.factors,
             order=levels.order,
@@ -159,21 +151,12 @@ class QuantityChart:
         )
 
     @property
-    def _is_survival_curve(self) -> bool:
+    def is_survival_curve(self) -> bool:
+        """Whether the levels are one curve of survival, which has room for the labels of its marks."""
         if not self._measure.is_survival or len(self._factors) != 1:
             return False
         factor = self._factors[0]
         return bool(factor.axis) and len(factor.levels) >= CURVE_POINTS
-
-    def _change_rows(self) -> dict[str, list[ChangeRow]]:
-        """Return a chart's changes by heading. That among the talks that agree in both cases comes first."""
-        tables, comparison = self.subject.tables, self.subject.comparison
-        effect = comparison.shared_effect
-        if not effect:
-            return tables.change_rows()
-        label = "" if effect.within else self._factors[effect.factor].labels[effect.end]
-        heading = f"{tables.heading(effect)}, in the talks that agree in both cases"
-        return {heading: [tables.row(effect, label)]} | tables.change_rows()
 
     def _axis_label(self, change_name: str) -> str:
         """Return the label of the quantity's axis. `change_name` is empty for a chart of levels."""

@@ -151,7 +151,7 @@ class TermsResults(QuantityResults):
         notes = [*assuming_briefly(self._experiment.settings), *self._bar_notes(places)]
         if plain:
             return plot_terms(ax, self._terms, self._charted_issues, places, ChartWords())
-        words = ChartWords(self.finding(), self._exhibit.movements, notes)
+        words = ChartWords(self.finding(), self._exhibit.movements, notes, self._exhibit.differences)
         return plot_terms(ax, self._terms, self._charted_issues, places, words)
 
     def _each_option(self) -> QuantityResults:
