@@ -185,19 +185,22 @@ def _draw_differences(axes: Axes, differences: Differences, font: float) -> None
     axes.axvline(0, color=GREY, lw=0.8, zorder=1)
     for y, case in enumerate(differences.cases):
         _plot_point(axes, y, replace(case, text=""), differences.scale, size=0.7 * font)
+    axes.margins(x=0.08)
+    left, right = axes.get_xlim()
+    for y, case in enumerate(differences.cases):
+        x, lift = (case.estimate.value, 0.7) if case.estimate.is_known else (0, -0.3)
+        side = np.digitize((x - left) / (right - left), (0.25, 0.75))  # near an edge, the text points inwards
         text = axes.annotate(
             Formatter.fix_minus(case.text or ""),
-            (0.5, y),
-            (0, 0.7 * font if case.estimate.is_known else -0.3 * font),
-            axes.get_yaxis_transform(),
-            "offset points",
-            ha="center",
+            (x, y),
+            (6 * (side - 1), lift * font),
+            textcoords="offset points",
+            ha=("left", "center", "right")[side],
             size=font - 0.5,
             color=case.colour,
         )
         text.set_bbox({"facecolor": "white", "pad": 0.5, "linewidth": 0})  # hides the line at zero
     axes.locator_params(axis="x", nbins=4, steps=(1, 2, 5, 10))
-    axes.margins(x=0.08)
     label_axis(axes, axes.xaxis, differences.head.replace(" (", "\n("), differences.scale)
     axes.xaxis.label.set_size(font)
     axes.tick_params(axis="x", labelsize=font)

@@ -236,7 +236,8 @@ def test_the_plan_has_the_survival_of_compare_in_every_study_and_in_the_picture(
     )  # fmt: skip
     for name in names:
         assert built.numbers[name].value == pytest.approx(compared.table.row("holds", 0).value), name
-    assert headline_figure(built.studies["frameworks"]) == draw_estimates(compared.wording)["estimates.png"]
+    drawn = draw_estimates(compared.wording, compared.finding())
+    assert headline_figure(built.studies["frameworks"]) == drawn["estimates.png"]
 
 
 def test_the_contribution_at_a_high_incentive_is_the_same_in_every_study(built):

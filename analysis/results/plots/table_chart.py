@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 from analysis.answers.comparison import Comparison
 from analysis.answers.exhibit_table import Column, ExhibitTable
 from analysis.charts.axes import start_at_zero
-from analysis.charts.case_chart import plot_cases
-from analysis.charts.case_rows import COLOURS, Case, change_colour
+from analysis.charts.case_chart import LONG_LABEL_LETTERS, plot_cases
+from analysis.charts.case_rows import COLOURS, MOST_DIFFERENCES, Case, change_colour
 from analysis.estimation.reported import NOTHING
 from analysis.results.plots.factor_tables import have_set_intervals
 from analysis.wording.phrases import capital
@@ -21,6 +21,8 @@ if TYPE_CHECKING:
 
 MOST_WITH_LEVELS = 10
 """The most rows that have room for a panel of levels. More have their levels in a column."""
+MOST_WRAPPED = 16
+"""The most rows if some labels take several lines."""
 HEAD_LETTERS = 12
 
 
@@ -73,7 +75,8 @@ def plot_ranked(
         if not row.is_baseline or row.difference is None:
             cells = [column.cells[position] for column in columns]
             cases.append(replace(case, text="", beside=[case.text or "", *cells]))
-    differences = table.plotted._replace(cases=cases).leading()
+    wraps = any(len(case.label) > LONG_LABEL_LETTERS for case in cases)
+    differences = table.plotted._replace(cases=cases).leading(MOST_WRAPPED if wraps else MOST_DIFFERENCES)
     return plot_cases(
         ax,
         differences.cases,

@@ -213,14 +213,12 @@ def test_long_periods_are_named_in_years():
 
 
 @pytest.mark.slow
-def test_the_main_chart_shows_the_contribution_and_names_its_reference_values():
+def test_the_main_chart_names_its_reference_values():
     study = load_study("reliability").model_dump(
         include={"parameters", "figure"}, exclude_none=True, mode="json"
     )
     results = with_outcomes(study, lambda x: (0.55 + x["reliability"] / 3, 1, 0.05))
-    survival, contribution = results.plot(Figure((7.4, 4.6), layout="constrained").subplots()).figure.axes
-    assert contribution.lines[0].get_ydata() == pytest.approx(results.tidy("contribution")["estimate"])
-    assert contribution.collections and contribution.get_position().x0 > survival.get_position().x1
+    survival = results.plot(Figure((7.4, 4.6), layout="constrained").subplots())
     texts = {each.get_gid() or each.get_text(): each.get_text() for each in survival.figure.findobj(Text)}
     assert {text for text in texts if "honoured" in text} == {
         "22%: alliances honoured since 1945",

@@ -90,7 +90,6 @@ def test_a_change_from_a_poorly_known_level_is_no_percentage(count, is_percentag
     before = having(count, each=8)
     results = counted({INCURSIONS: before}, {INCURSIONS: before + 1})
     about = results.about("incursions")
-    assert (about._subject.words.percentage(about.factorial.stated[0][0]) == "100%") == is_percentage
     assert about.finding().endswith(f"from {count / 10:.1f} to {count / 10 + 1:.1f} a year.")
     assert LeadingEffect.of(about._experiment, "incursions", "").is_relative == is_percentage
     rise = results.estimate("incursions-change", 1, versus=0)

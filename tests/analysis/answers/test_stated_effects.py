@@ -11,9 +11,6 @@ from matplotlib.figure import Figure
 
 import ceasefire
 from analysis.answers.exhibit_notes import SURVIVORS
-from analysis.charts.change_rows import ChangeRow, Forest
-from analysis.estimation.reported import Estimate
-from analysis.estimation.verdicts import Verdict
 from analysis.wording.notes import WHY_WITHHELD
 from tests.support.toy_designs import toy_results
 
@@ -25,14 +22,12 @@ def interacting(point):
 
 
 @pytest.mark.slow
-def test_the_title_the_tables_and_the_chart_cover_the_exported_cases():
+def test_the_title_and_the_tables_cover_the_exported_cases():
     about = toy_results(GRID, interacting, runs=200).about("cost")
     effects = about.main_effects(by_case=True)
     assert "reliability from 0% to 100%" in about.finding() and "from 100 to 56 " in about.finding()
     assert effects["change"].tolist() == pytest.approx([-44, -22, 0, 22], abs=0.2)
     assert [int(row[1]) for row in about.answer().rows[:4]] == [100, 100, 56, 78]
-    _, forest = about.plot(Figure(layout="constrained").subplots()).figure.axes
-    assert [line.get_xdata()[0] for line in forest.lines] == effects["change"].tolist()
 
 
 def test_no_effect_is_averaged_across_either_of_two_interactions():
@@ -45,9 +40,9 @@ def test_no_effect_is_averaged_across_either_of_two_interactions():
 
 
 @pytest.mark.slow
-def test_a_relative_change_has_one_panel_of_monte_carlo_bands_and_says_why():
+def test_a_relative_change_has_monte_carlo_bands_and_says_why():
     about = toy_results(GRID, interacting, runs=80, calibrated=True).about("attacks-change", "Ukraine alone")
-    [axes] = about.plot(Figure(layout="constrained").subplots()).figure.axes
+    axes = about.plot(Figure().subplots())
     ends = {y for band in axes.findobj(PolyCollection) for _, y in band.get_paths()[0].vertices}
     assert sorted(ends) == pytest.approx(sorted(about.tidy()[["low", "high"]].to_numpy().flat))
     assert WHY_WITHHELD in about.caption()
@@ -77,17 +72,6 @@ def test_a_title_does_not_deny_a_clear_change_within_the_scale():
     assert about.main_effects(by_case=True)["clear"].tolist() == [False, True]
     assert re.search(r"from 0% to 50% raises .* from 20 to 22 ", about.finding())
     assert "from 0% to 100% makes no clear difference" in about.answer().results[1]
-
-
-@pytest.mark.parametrize(
-    ("change", "is_drawn"), [(Estimate(0.01), False), (Estimate(0.01, -0.005, 0.02), True)]
-)
-def test_a_chart_draws_the_interval_of_a_change_or_says_that_the_runs_are_too_few(change, is_drawn):
-    row = ChangeRow("", change, "+1", "", Verdict.UNDECIDED)
-    axes = Figure().subplots()
-    assert ("too few runs" in row.size) != is_drawn
-    Forest({"heading": [row]}, lambda text, _: text, 3).draw(axes, 8, 0, 0)
-    assert (axes.dataLim.xmax == 0.02) == is_drawn
 
 
 def test_nearly_equal_values_have_distinct_labels():

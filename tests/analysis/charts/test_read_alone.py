@@ -26,14 +26,9 @@ def swept(design):
     return with_outcomes(design, lambda x: (0.55 + x["reliability"] / 3, 5 - 2 * x["reliability"], 0.05))
 
 
-def test_the_title_of_the_main_chart_gives_the_assumed_case():
+def test_the_title_of_the_main_chart_is_the_first_result_line():
     results = swept(CURVE)
-    assumed, best = (f"{results.tidy('survival')['estimate'][k]:.0%}" for k in (2, 5))
-    title = title_of(results.plot(new_axes()))
-    assert title.startswith(
-        f"{assumed} of cease-fires last a year at the partners' assumed reliability (41%)"
-    )
-    assert best not in title
+    assert title_of(results.plot(new_axes())) == results.answer().results[0]
 
 
 @pytest.mark.parametrize("quantity", ["survival", "contribution"])

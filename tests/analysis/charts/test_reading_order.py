@@ -6,10 +6,8 @@ from matplotlib.text import Text
 
 from analysis.charts.case_chart import plot_cases
 from analysis.charts.case_rows import Case, End
-from analysis.charts.change_rows import ChangeRow, Forest
 from analysis.charts.heading import NOTES, WIDTH, Heading, add_heading
 from analysis.estimation.reported import Estimate
-from analysis.estimation.verdicts import Verdict
 from tests.support.toy_designs import toy_results, with_outcomes
 
 
@@ -47,17 +45,16 @@ def test_a_title_has_two_lines_unless_its_finding_needs_more(repeats, lines):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("middle", [0.41, 0.4])
-def test_both_panels_mark_the_assumed_case_only_if_it_was_run(middle):
+def test_a_curve_marks_the_assumed_case_only_if_it_was_run(middle):
     design = {"parameters": {"reliability": [0, 0.2, middle, 0.6, 1]}}
     results = with_outcomes(design, lambda values: (0.55 + values["reliability"] / 3, 1, 0.05), runs=100)
-    survival, contribution = results.plot(new_axes()).figure.axes
+    survival, differences = results.plot(new_axes()).figure.axes
     runs = results.runs
     lasted = (runs["ending"] == "survived").groupby(runs["point"]).sum()
-    alone = (results.without_partners["ending"] == "survived").sum()
     assert f"Fully reliable: {lasted[4]}%" in words_in(survival)
     if middle == 0.41:
         assert f"Assumed case: {lasted[2]}% at 41% reliability" in words_in(survival)
-        assert f"Assumed case: +{lasted[2] - alone} points" in words_in(contribution)
+        assert f"+{lasted[2] - lasted[0]} (" in words_in(differences)
     else:
         assert "Assumed case" not in words_in(survival.figure)
 
@@ -75,13 +72,3 @@ def test_an_undecided_change_has_no_arrow(is_undecided, markers):
     axes = plot_cases(new_axes(), [case], "title", "survival")
     assert [line.get_marker() for line in axes.lines] == markers
     assert ("cannot tell" in words_in(axes)) == is_undecided
-
-
-@pytest.mark.parametrize("verdict", Verdict)
-def test_only_an_undecided_change_is_hollow(verdict):
-    row = ChangeRow("", Estimate(0.001, -0.002, 0.004), "+0.1", "", verdict)
-    forest = Forest({"heading": [row]}, lambda text, _: text, 3)
-    axes = new_axes()
-    forest.draw(axes, 8, 0, 0)
-    is_hollow = axes.lines[0].get_markerfacecolor() == "white"
-    assert is_hollow == ("cannot tell" in forest.key[-1]) == (verdict is Verdict.UNDECIDED)

@@ -20,6 +20,7 @@ from analysis.results.changes import ChangeResults
 from analysis.wording.notes import SCALED_RISKS
 from ceasefire.api.running import configured
 from tests.support.command_line import printed
+from tests.support.drawn_differences import assert_draws_table
 from tests.support.toy_designs import toy_results
 
 FACTORS = {
@@ -312,8 +313,7 @@ def test_the_table_and_the_chart_have_the_interval_that_decides_the_sentence(slo
     assert pytest.approx((effect.low, effect.high), abs=0.06) in intervals
     assert effect.clear == bool(slope) == bool(re.search("raises|lowers", answer.results[0]))
     _, changes = about.plot(Figure(layout="constrained").subplots()).figure.axes
-    bars = [tuple(bar[:, 0]) for lines in changes.collections for bar in lines.get_segments()]
-    assert pytest.approx((effect.low, effect.high)) in bars
+    assert_draws_table(changes, answer)
 
 
 @pytest.mark.quick_cases(1)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
 import shlex
 import shutil
 from dataclasses import replace
@@ -21,6 +20,7 @@ from ceasefire import load
 from ceasefire.api.sweeps import compare
 from environment.errors import CeasefireError
 from tests.support.command_line import ceasefire, printed
+from tests.support.drawn_differences import assert_draws_table
 from tests.support.exhibits import number_in
 
 pytestmark = pytest.mark.slow
@@ -114,29 +114,18 @@ def test_a_memo_states_only_the_assumptions_that_are_unchanged(what_if):
 
 
 @pytest.mark.parametrize("seed", range(3))
-def test_the_chart_draws_the_range_that_the_result_gives(what_if, seed):
+def test_the_chart_states_the_range_that_the_result_gives(what_if, seed):
     draw = np.random.default_rng(seed)
     set_effects = draw.normal(draw.uniform(-0.1, 0.1), 0.05, (200, 1)) + draw.normal(0, 0.01, (200, 4))
     varied = replace(what_if, over_assumptions=OverAssumptions(9, set_effects, {}, {}))
-    sentence = varied.answer().results[1].partition("averages")[2].replace("90%", "")
-    sizes = re.compile(r"\d+(?:\.\d+)?").findall
-    _, panel = varied.plot(Figure((7.4, 3), layout="constrained").subplots()).figure.axes
-    lines = [segment[:, 0] for each in panel.collections for segment in each.get_segments()]
-    effect = varied.over_assumptions.effect
-    assert any(np.allclose(line, [effect.p05, effect.p95]) for line in lines)
-    for axes in (panel, varied.plot(Figure().subplots())):
-        words = " ".join(word for text in axes.texts for word in text.get_text().split())
-        drawn = re.search(r"other assumptions: \S+ points \(.*?\)", words)[0]
-        assert [*map(float, sizes(drawn))] == [*map(float, sizes(sentence))]
+    figure = varied.plot(Figure((7.4, 3), layout="constrained").subplots()).figure
+    assert varied.answer().results[1] in " ".join(figure.get_supxlabel().split())
+    assert_draws_table(figure.axes[1], varied.answer())
 
 
 def test_the_chart_shows_the_printed_difference_with_its_interval(what_if):
     levels = what_if.plot(Figure((7.4, 3), layout="constrained").subplots())
     _, panel = levels.figure.axes
     before, after, _ = what_if.tidy("survival")["estimate"]
-    assert panel.lines[0].get_xdata()[0] == pytest.approx(after - before)
-    [effect] = what_if.about("survival").comparison.effects
-    assert panel.collections[0].get_segments()[0][:, 0] == pytest.approx(
-        [effect.change.low, effect.change.high]
-    )
+    assert_draws_table(panel, what_if.answer())
     assert number_in(what_if.answer().rows[1][2]) == pytest.approx(100 * (after - before), abs=0.5)
