@@ -156,7 +156,7 @@ class ExhibitTable:
         notes = [OMISSIONS.get(self.bracket, "There are too few runs for intervals.")]
         if self.bracket is Bracket.NOISE:
             intervals = monte_carlo(*(each.estimate for each in self._differences))
-            notes = [f"Differences have {intervals}s, which cover only simulation noise."]
+            notes = [f"Differences have {intervals}s (simulation noise only)."]
         if any(case.hollow for case in cases):
             notes.append(f"A hollow point is {UNCLEAR}.")
         scale: Scale = "change" if self.numbers.is_in_points else "amount"
@@ -164,11 +164,12 @@ class ExhibitTable:
 
     def _plotted_case(self, row: Row) -> Case:
         difference = row.difference or Difference(NOTHING)
+        cell = self.difference_cell(row.difference).removesuffix(f", {UNCLEAR}").removesuffix(f", {SAME}")
         return Case(
             row.label,
             difference.estimate,
             interval=difference.estimate.bounds(self.bracket is Bracket.RANGE),
-            text=self.difference_cell(row.difference).removesuffix(f", {UNCLEAR}").removesuffix(f", {SAME}"),
+            text="" if cell == MISSING else cell,
             colour=BLACK if difference.is_change else GREY,
             hollow=difference.estimate.is_known and difference.verdict is Verdict.UNDECIDED,
         )

@@ -31,7 +31,7 @@ from analysis.results.exports.chosen_columns import with_estimates
 from analysis.results.exports.run_table import before_and_after, run_table
 from analysis.results.result import EstimateRow
 from analysis.results.study_results import Results
-from analysis.results.what_if_answer import WhatIfAnswer, answer_over_assumptions
+from analysis.results.what_if_answer import WhatIfAnswer, answer_over_assumptions, plot_what_if
 from analysis.storage.assumption_runs import stored_assumptions
 from analysis.storage.results_folder import open_results
 from analysis.storage.stored_tables import first_failure
@@ -327,6 +327,11 @@ class ChangeResults(ExperimentResults):
         if not self.chosen or (self.study.quantity == "survival" and not self.study.baseline):
             return self.usual_answer()
         return answer_over_assumptions(self.chosen, self.over_assumptions)
+
+    def _study_plot(self, ax: Axes | None) -> Axes:
+        if self.chosen and self.over_assumptions:
+            return plot_what_if(ax, self.chosen, self.over_assumptions)
+        return super()._study_plot(ax)
 
     def _usual_plot(self, ax: Axes | None) -> Axes:
         from analysis.results.plots.table_chart import plot_ranked  # printing needs no Matplotlib

@@ -391,9 +391,14 @@ class ExperimentResults(Result):
         >>> ceasefire.compare(runs=8, days=30, workers=1).plot(plain=True).get_xlabel()
         '30-day survival of the cease-fire'
         """
-        if self.chosen or plain or paired or kind != "auto":
+        if plain or paired or kind != "auto":
             return self._for_paper.plot(ax, plain=plain, paired=paired, kind=kind)
-        return self._usual_plot(ax)
+        return self._study_plot(ax)
+
+    def _study_plot(self, ax: Axes | None) -> Axes:
+        """Plot the study's ``quantity``, or else the usual one."""
+        axes: Axes = self.chosen.plot(ax) if self.chosen else self._usual_plot(ax)
+        return axes
 
     def caption(self, *, paired: bool = False, latex: bool = False) -> str:
         """Return the caption of ``plot(plain=True)``; see `QuantityResults.caption`."""

@@ -94,11 +94,7 @@ class WhatIfAnswer:
 
     def plot(self, ax: Axes | None) -> Axes:
         """Plot survival before and after the change, and the differences of the table."""
-        comparison = self.general.comparison
-        table = varied_table(comparison, self._varied) if self._varied else comparison.table
-        on_assumptions = self.answer().results[1:2] if self._varied else []
-        axes: Axes = self.general.draw_table(ax, self.finding(), table, on_assumptions)
-        return axes
+        return plot_what_if(ax, self.general, self._varied)
 
     def plot_survival(self, ax: Axes | None, plain: bool = False) -> Axes:
         """Plot survival over time under each framework, without and with the change."""
@@ -134,6 +130,17 @@ def answer_over_assumptions(asked: QuantityResults, varied: OverAssumptions) -> 
     further_rows = list(varied_rows(varied, {**columns, "case": DIFFERENCE}, factorial.measure))
     exhibit = with_varied_assumptions(asked.comparison, varied)
     return replace(exhibit, numbers=partial(_all_rows, asked, further_rows))
+
+
+def plot_what_if(ax: Axes | None, asked: QuantityResults, varied: OverAssumptions | None) -> Axes:
+    """Plot the table of any quantity of a single change, with any row and line on its runs under other assumptions."""
+    comparison = asked.comparison
+    table, remarks = comparison.table, list[str]()
+    if varied and comparison.factorial.measure.selection == asked.factorial.measure.selection:
+        table = varied_table(comparison, varied)
+        remarks += with_varied_assumptions(comparison, varied).results[1:2]
+    axes: Axes = asked.draw_table(ax, asked.finding(), table, remarks)
+    return axes
 
 
 def _all_rows(asked: QuantityResults, further_rows: Sequence[NumberRow]) -> list[NumberRow]:

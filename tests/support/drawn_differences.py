@@ -25,7 +25,8 @@ def assert_draws_table(axes, exhibit, rows=None):
     bars = {bar[0, 1]: bar[:, 0] for lines in axes.collections for bar in lines.get_segments() if len(bar)}
     assert points
     for y, cell in enumerate(cells):
-        assert cell.split(", ")[0] in [flat(text.get_text()) for text in axes.texts if text.xy[1] == y]
+        written = [flat(text.get_text()) or "-" for text in axes.texts if text.xy[1] == y]
+        assert cell.split(", ")[0] in written
         if cell in ("reference", "-"):
             assert y not in points
             continue

@@ -53,7 +53,7 @@ def test_changes_between_frameworks_allow_for_every_pair(count, pairs):
 @pytest.mark.slow
 @pytest.mark.parametrize("paired", [False, True])
 def test_a_chart_names_its_widened_intervals(paired):
-    about = toy_results(GRID, additive, runs=80, calibrated=True).about("cost")
+    about = toy_results(GRID, additive, runs=80).about("cost")
     figure = about.plot(Figure(layout="constrained").subplots(), paired=paired).figure
     assert SIMULTANEOUS in flat(text.get_text() for text in figure.findobj(Text))
 

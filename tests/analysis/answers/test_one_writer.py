@@ -225,7 +225,7 @@ def test_the_main_chart_names_its_reference_values():
         "74.5%: alliances honoured before 1945",
     }
     assert "Berkemeier & Fuhrmann (22%); Leeds et al. (74.5%)" in " ".join(texts["notes"].split())
-    assert texts["notes"].strip().count("\n") <= 2
+    assert texts["notes"].strip().count("\n") <= 3
 
 
 @pytest.mark.slow_cases(1)

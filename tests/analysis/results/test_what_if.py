@@ -52,7 +52,7 @@ def test_the_answer_names_changes_and_settings_and_can_be_reopened(what_if, fold
 def test_the_chart_has_the_intervals_of_the_levels(what_if):
     axes = what_if.plot(Figure().subplots())
     rows = what_if.tidy("survival")[["p05", "p95"]].to_numpy()[:2]
-    for bar, (low, high) in zip(axes.collections, rows, strict=True):
+    for bar, (low, high) in zip(axes.collections[:2], rows, strict=True):
         assert bar.get_segments()[0][:, 0] == pytest.approx([low, high])
 
 
