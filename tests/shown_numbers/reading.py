@@ -279,14 +279,12 @@ def _in_rows(axes, heading, notes):
     margins = [
         x for x in axes.texts if isinstance(x, Annotation) and x.xycoords == axes.get_yaxis_transform()
     ]
-    titles = {x.xy[1]: flat(x.get_text()) for x in margins if x.xy[0] == 0 and x.get_weight() == "bold"}
-    rows = {x.xy[1]: flat(x.get_text()) for x in margins if x.xy[0] == 0 and x.xy[1] not in titles}
     formatter = axes.yaxis.get_major_formatter()
-    rows = rows or {y: flat(formatter(y, k)) for k, y in enumerate(axes.get_yticks())}
-    for y, title in titles.items():
-        if (cell := CELL.fullmatch(title)) and cell[4]:  # the difference of a what-if
-            titles[y] = f"{cell[1]}, difference"
-            yield from in_cell(titles[y], heading, title.partition(": ")[2], notes)
+    rows = {y: flat(formatter(y, k)) for k, y in enumerate(axes.get_yticks())}
+    start = next((rows[x.xy[1]] for x in axes.texts if x.get_text() == "reference"), "")
+    if heading.startswith("Difference") and not start:
+        return  # ranges and terms have several references; `assert_draws_table` compares them with the table
+    heading = _from_reference(heading) if start else heading
     legend = axes.get_legend()
     marked = {}
     if legend:
@@ -302,18 +300,22 @@ def _in_rows(axes, heading, notes):
         elif line.get_marker() not in "<>":
             for point in points:
                 row = rows[min(rows, key=lambda y, point=point: abs(y - point[1]))]
-                above = [title for y, title in titles.items() if y < point[1]]
-                end, start = _compared(above[-1] if above else "")
-                case = flat(f"{end} {row} {name if len(points) > 1 else ''} {axes.get_title()}")
+                case = flat(f"{row} {name if len(points) > 1 else ''} {axes.get_title()}")
                 yield from _point(axes, point, 0, case, heading, notes, start)
     column = ""
     for text in (x for x in margins if x.xy[0] == 1):
         if text.xyann[1]:
             column = flat(text.get_text())
         else:
-            yield from in_cell(
-                rows[text.xy[1]], column, flat(text.get_text()), notes.replace("Bars", "Brackets")
-            )
+            head = _from_reference(column) if start else column
+            old = start if MINUS_REFERENCE in head else ""
+            cell = flat(text.get_text())
+            yield from in_cell(rows[text.xy[1]], head, cell, notes.replace("Bars", "Brackets"), old)
+
+
+def _from_reference(heading):
+    """Name the differences of a chart as `in_table` names those of a table."""
+    return f"{MINUS_REFERENCE} {heading.partition('(')[2]}" if heading.startswith("Difference") else heading
 
 
 def _in_curves(axes, labels, notes):
