@@ -177,7 +177,8 @@ class DifferencePanel:
         _draw_differences(axes, differences, font)
         axes.set_yticks(range(count), self.labels, fontsize=font)
         axes.set_ylim(max(count - 0.5, min(room / 0.6, count + 2)), -0.8)
-        axes.set_ylabel(textwrap.fill(plain(capital(differences.case_head)), 45), size=font)
+        letters = max(20, int(110 * max(room, self.height) / font))
+        axes.set_ylabel(textwrap.fill(plain(capital(differences.case_head)), letters), size=font)
 
 
 def _draw_differences(axes: Axes, differences: Differences, font: float) -> None:
