@@ -190,7 +190,7 @@ def _draw_differences(axes: Axes, differences: Differences, font: float) -> None
     left, right = axes.get_xlim()
     for y, case in enumerate(differences.cases):
         x, lift = (case.estimate.value, 0.7) if case.estimate.is_known else (0, -0.3)
-        side = np.digitize((x - left) / (right - left), (0.25, 0.75))  # near an edge, the text points inwards
+        side = np.digitize((x - left) / (right - left), (0.42, 0.8))  # near an edge, the text points inwards
         text = axes.annotate(
             Formatter.fix_minus(case.text or ""),
             (x, y),
