@@ -100,6 +100,11 @@
 // Whether a claim's first case applies. Prose that builds on a finding is printed only then.
 #let supported(name) = looked-up("claims", name).verdict == "holds" and looked-up("claims", name).case == 1
 
+// The abstract and the conclusion summarise these three claims.
+#let robust-directions = if ("robust-survival", "robust-violence", "robust-belief").all(supported) [
+  The effects on survival and violations, and those of belief and conduct, keep their average direction under the other rules, baselines and parameters that we tried, but not in every parameter set.
+]
+
 #let capitalised(cell) = cell.replace(regex("^\\p{Ll}"), letter => upper(letter.text))
 // A table in booktabs style, from the rows that the build has made.
 #let tab(name, columns: auto, size: 8.5pt) = {

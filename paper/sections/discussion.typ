@@ -27,7 +27,7 @@
 
 #if supported("argument") [
   In our model, if Russia signs in good faith, an agreed response to cease-fire violations works through three mechanisms. Forces that arrive in time halt attacks before the cease-fire collapses. The expectation of such forces deters some major attacks, and turns some into incursions where those pay, while the daily fire continues.
-  And the expectation of help in a new war makes a return to war less attractive, by a route that we largely assume to be separate. The last two need only belief, which refusals erode. #if supported("abstract-robust") [These directions hold on average across the baselines, rules and parameter ranges that we tried, but not in every parameter set.]
+  And the expectation of help in a new war makes a return to war less attractive, by a route that we largely assume to be separate. The last two need only belief, which refusals erode. #robust-directions
   The gain is substantial if partners are fast and believed, and small if they are as slow and unreliable as an analogy with recent allies suggests. Either way it comes with a risk of direct war. That most of the five-year gain needs partners who keep their promise is an exploratory result of the favourable case, and assumes that Russia learns from refusals.
   Evidence on how cease-fires end, how fast partners act and how adversaries learn would be worth more than further precision in the simulation.
 ] else [#claim("argument")]

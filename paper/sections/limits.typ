@@ -11,7 +11,7 @@ Partners also sign at once and for the longest term offered, their commission at
 
 *The usual intervals cover only the calibrated parameters.* Their ends are estimated from four runs per parameter set and can be off by several points. #data.nested #claim("quote-sample")
 
-*Ukraine's role is narrow.* By default its strength does not deter a renunciation, which handicaps Ukraine alone as a baseline. It cannot provoke Russia into a new war or drag its partners into one, and its restraint under a guarantee is assumed. The model therefore says nothing about
+*Ukraine's role is narrow.* Only the size of its army changes what a new war is worth, by an assumed exponent. By default its ability to halt violations deters no renunciation, which handicaps Ukraine alone as a baseline. It cannot provoke Russia into a new war or drag its partners into one, and its restraint under a guarantee is assumed. The model therefore says nothing about
 moral hazard or entrapment @snyder1984. Ukraine hardly ever renounces a cease-fire, even under daily strikes, so one can last in name only.
 
 *Russia's learning is simple.* It starts out knowing the partners' reliability, and no data estimate how fast it would revise that belief. Russia never violates in order to learn, and does not tell one partner from another, so Europe's responses vouch for the United States.

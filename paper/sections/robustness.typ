@@ -6,13 +6,13 @@
 That is the share of serious disputes between neighbouring states since the Second World War after which no new one began within a year, by our count from the data of #cite(<gibler2016>, form: "prose"). _Fragile peace_ makes attacks cheap, so that collapses are common.
 The others let Russia's motives vary between cease-fires; double both its wait for a force and the time to a collapse; replace that wait's cutoff by a steep, smooth discount on delay; give Russia the loss aversion and probability weights of prospect theory @tversky1992; or make the partners share every random draw. None is recalibrated.
 
-@tab-joint draws over two hundred numerical assumptions from their ranges at once, including both time limits, the time between reviews and the spillover of reputation. Good faith, the initial US stance, the range of Russia's value of war, Ukraine's inability to deter a war, the plan's clauses and the decision rules stay fixed. The range of reliability lies above that of typical partners. The ranges are mostly assumed, so the draws test a direction but do not say how likely it is. All rows but the first share their sets, and fix only what their label names.
+@tab-joint draws over two hundred numerical assumptions from their ranges at once, including both time limits, the time between reviews and the spillover of reputation. Good faith, the initial US stance, the range of Russia's value of war, the size of Ukraine's army, the share $delta$, the plan's clauses and the decision rules stay fixed. The range of reliability lies above that of typical partners. The ranges are mostly assumed, so the draws test a direction but do not say how likely it is. All rows but the first share their sets, and fix only what their label names.
 
 #grouped(
   "finding-variants",
-  ((1, []), (1, []), (2, [Survival, points]), (4, [Violations, %]), (2, [Endings, points]), (2, [By promise])),
-  ([Variant], [Baseline\ survival], [Fast], [Slow], [Major,\ fast], [Major,\ slow], [Incur-\ sions], [All\ lesser], [Timely\ only], [War help\ only], [Empty], [Under-\ rated]),
-  [Changes from Ukraine alone in variants of the model. The baseline is one-year survival with monitoring only. _Fast_ partners have the default speed, and _slow_ ones take a week but keep their reliability. Endings are collapses / renunciations. The last two columns give survival in points.
+  ((1, []), (1, []), (2, [Survival, points]), (4, [Violations, %]), (2, [Endings, points]), (3, [Survival by promise])),
+  ([Variant], [Baseline\ survival], [Fast], [Slow], [Major,\ fast], [Major,\ slow], [Incur-\ sions], [All\ lesser], [Timely\ only], [War help\ only], [Empty], [Under-\ rated], [Empty,\ by tier]),
+  [Changes from Ukraine alone in variants of the model. The baseline is one-year survival with monitoring only. _Fast_ partners have the default speed, and _slow_ ones take a week but keep their reliability. Endings are collapses / renunciations. In the last column, Russia learns without spillover.
     A variant has #n("variants.pairs") paired runs, with Monte Carlo margins of about a point for survival and up to seven for violations.],
 ) <tab-variants>
 
@@ -23,9 +23,10 @@ The others let Russia's motives vary between cease-fires; double both its wait f
   [Changes from Ukraine alone with nearly all assumptions varied. Round brackets give #(data.interval)s over the sets, and square ones #data.confidence Monte Carlo intervals of the mean. Means in points have Monte Carlo margins of up to two points for survival and renunciations, and one for collapses. _Sign_ is the share of sets whose change has the sign of the mean, averaged over draws of each set's true change given its noisy runs. It and the interval are unavailable (n/a) where a set's runs are too noisy; dashes were not computed.],
 ) <tab-joint>
 
-*What holds.* #claim("robust-survival") #claim("robust-violence") #claim("robust-endings") #claim("robust-belief")
+*What holds.* #claim("robust-survival") #claim("robust-violence") #claim("robust-belief")
 
-*What does not.* #claim("fragile-sizes") #claim("fragile-belief") #claim("fragile-speed")
+*What does not.* #claim("fragile-sizes") #claim("fragile-endings") #claim("fragile-belief") #claim("fragile-speed")
+#claim("fragile-learning")
 
 #if there("all-assumptions") [*A gain is not assured.* Every direction whose share we can estimate fails in some sets of assumptions (@tab-joint). #claim("samples") #claim("joint-violence") #claim("whole-shares") #claim("whole-risk") #claim("screened")]
 

@@ -317,7 +317,8 @@ def test_each_step_prints_how_long_the_rest_takes(monkeypatch, capsys):
 def test_every_study_of_the_paper_has_the_runs_of_the_headline():
     headline = comparison((), {})
     exceptions = {"large-sample": (10 * headline.runs, headline.seed), "treaty-five-years": (1000, 2)}
-    second_seeds = {"belief": 2, "cases": 3, "variants": 3, "factorial": 3}
+    exceptions |= dict.fromkeys(("lesser-calls", "bluff-learning", "spillover"), (1000, headline.seed))
+    second_seeds = {"belief": 2, "bluff-learning": 2, "cases": 3, "variants": 3, "factorial": 3}
     exceptions |= {f"{name}-second-seed": (1000, seed) for name, seed in second_seeds.items()}
     for name, each in load_plan().studies.items():
         study = load_study(ROOT / each.source if each.study.endswith(".toml") else each.study)
@@ -345,15 +346,17 @@ def test_the_checks_of_the_treaty_repeat_its_cases():
         assert values_of(changed) == values_of(expected) != values_of(resolve()), case
 
 
-@pytest.mark.parametrize("name", ["belief", "cases", "variants", "factorial"])
+@pytest.mark.parametrize("name", ["belief", "bluff-learning", "cases", "variants", "factorial"])
 def test_a_second_seed_repeats_every_case_of_its_study(name):
     first, second = (load_plan().studies[each].load() for each in (name, f"{name}-second-seed"))
-    assert first.rows() == second.rows()
-    assert all(first.settings_at(row) == second.settings_at(row) for row in first.rows())
+    rows = [row for row in first.rows() if row.get("case") != "by-tier"]  # no claim has its second seed
+    assert rows == second.rows()
+    assert all(first.settings_at(row) == second.settings_at(row) for row in rows)
 
 
-def test_the_fast_partners_among_varied_assumptions_have_the_default_speed():
-    settings = load_study(ROOT / "paper" / "joint-fast.toml").settings
+@pytest.mark.parametrize("name", ["joint-fast", "fast-partners"])
+def test_the_fast_partners_among_varied_assumptions_have_the_default_speed(name):
+    settings = load_study(ROOT / "paper" / f"{name}.toml").settings
     assert values_of(resolve(settings=settings)) == values_of(resolve())
 
 

@@ -232,7 +232,7 @@ def test_the_plan_has_the_survival_of_compare_in_every_study_and_in_the_picture(
     names = (
         "frameworks.posterior.holds.multi-tier", "united-states.posterior.holds.agreed",
         "frameworks.holds.marginally.multi-tier",
-        "assumptions.holds.marginally.as-assumed", "guarantee-years.holds.marginally.50",
+        "assumptions.holds.marginally.as-assumed", "guarantee-years.holds.marginally.50.fast",
     )  # fmt: skip
     for name in names:
         assert built.numbers[name].value == pytest.approx(compared.table.row("holds", 0).value), name
@@ -616,7 +616,7 @@ def test_stored_runs_reproduce_the_findings_even_if_a_study_was_retitled(
 
 FINDINGS = {finding["name"]: finding for finding in PAGE["findings"]}
 SMALL_STUDIES = {
-    "whole": ["all-assumptions", "joint-fast"],
+    "whole": ["all-assumptions", "fast-partners"],
     "talks": ["commitment"],
     "pressure": ["pressure"],
     "drivers": ["contribution-drivers"],

@@ -48,22 +48,22 @@ def term_numbers(**changes_and_losses):
 
 
 def test_each_term_has_one_row_and_the_largest_loss_comes_first():
-    numbers = term_numbers(army=(-0.02, 0.8), us_late=(-0.07, 0.95), line=(0.03, 0.6))
+    numbers = term_numbers(army=(-0.02, 0.8), us_late=(-0.07, 0.95), more_troops=(0.03, 0.6))
     plot, table = Figure().subplots(1, 2)
     list(plot_worth([plot, table], numbers))
     labels = [label.get_text() for label in plot.get_yticklabels()]
     assert len(labels) == len(TERMS) and labels[0].startswith("The US signs")
-    cells = [[text.get_text() for text in table.texts if text.get_position()[1] == row] for row in range(4)]
+    cells = [[text.get_text() for text in table.texts if text.get_position()[1] == row] for row in range(5)]
     assert cells[0] == ["about 95%", "2.0%", "none stands out"]
     assert cells[1][:2] == ["about 80%", "0.0%"] and cells[1][2].split()[-3:] == ["−2.0", "to", "−8.0"]
-    assert cells[3][0] == "about 40%", "the share of gains, since the default change is one"
+    assert cells[4][0] == "about 40%", "the share of gains, since the default change is one"
     assert plot.lines[0].get_xydata()[0] == pytest.approx([-7, 0])
     assert plot.collections[0].get_segments()[0][:, 0] == pytest.approx([-15, -13])
 
 
 @pytest.mark.parametrize("losses", [0.1, 0.5, 0.95])
 def test_the_title_gives_the_sizes_however_often_the_signs_are_kept(losses):
-    numbers = term_numbers(few=(-0.05, losses), army=(-0.02, 1 - losses), line=(0.02, losses))
+    numbers = term_numbers(few=(-0.05, losses), army=(-0.02, 1 - losses), more_troops=(0.02, losses))
     assert terms_finding(numbers).endswith("by −5.0 to +2.0 points")
 
 
@@ -79,7 +79,7 @@ def test_the_labels_of_the_terms_state_the_values_that_were_simulated():
     cases = tomllib.loads((SOURCES / "treaty.toml").read_text("utf-8"))["named"]["case"]
     labels = {term.case: term.label for term in TERMS}
     assert labels.keys() == VARIED_TERMS.keys()
-    for case, setting in (("army", "army"), ("us-late", "us_signature_day")):
+    for case, setting in (("more-troops", "troops"), ("army", "army"), ("us-late", "us_signature_day")):
         assert f"{cases[case][setting]:,}" in labels[case].partition("not ")[0]
 
 

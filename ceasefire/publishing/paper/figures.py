@@ -59,7 +59,7 @@ PROMISE_MARKERS: Mapping[str, _Marker] = {
     "empty": _Marker("empty promise", PURPLE, "s"),
     "underrated": _Marker("underrated promise", GREEN, "^"),
 }
-"""The marker of each promise in the figure of the study "belief"."""
+"""The marker of each promise in the figure of the study "spillover"."""
 HORIZONS: Mapping[str, str] = {"contribution": "after one year", "lasts-added": "after five years"}
 """The title of each panel in that figure, by its estimate."""
 PARTS: Mapping[str, tuple[str, str]] = {
@@ -287,10 +287,7 @@ def _spillover(panels: Sequence[Axes], stored: Results) -> Seen:
     places = range(len(spillovers))
     for axes, (key, title) in zip(panels, HORIZONS.items(), strict=True):
         for promise, marker in PROMISE_MARKERS.items():
-            cases = (
-                {"promise": promise, "coalition": "any breach", "beliefs.spillover": each}
-                for each in spillovers
-            )
+            cases = ({"promise": promise, "beliefs.spillover": each} for each in spillovers)
             rows = [SELECTIONS[key].row(stored.table, point_at(stored, case, "figure")) for case in cases]
             values, lows, highs = np.array([(row.value, row.low, row.high) for row in rows]).T
             axes.fill_between(places, lows, highs, color=marker.colour, alpha=0.15, lw=0)
@@ -408,7 +405,7 @@ FIGURES = (
     ),
     PaperFigure(
         "spillover",
-        "belief",
+        "spillover",
         "Three promises by the spillover of reputation",
         _spillover,
         len(HORIZONS),

@@ -44,14 +44,15 @@ ALL_ASSUMPTIONS, LEARNING = "all-assumptions", "learning"
 PRESSURE = "pressure"
 PRESSURE_CHECKS = ("pressure-second-seed", "pressure-halved")
 """The talks of `PRESSURE` with other random numbers, and with half the pressure."""
-VARIED_TERMS = {case: f"varied-{case}" for case in ("line", "army", "few", "us-late")}
+VARIED_TERMS = {case: f"varied-{case}" for case in ("more-troops", "line", "army", "few", "us-late")}
 """For each main case of the study "treaty", the step that repeats it under other assumptions."""
 CONTRIBUTION_DRIVERS = "contribution-drivers"
 JOINT_CASES = tuple(
-    f"joint-{case}" for case in ("plan", "fast", "slow", "typical", "timely", "in-war", "empty", "underrated")
+    f"joint-{case}"
+    for case in ("plan", "fast", "slow", "typical", "timely", "in-war", "empty", "underrated", "by-tier")
 )
 """The steps that repeat the cases of the study "variants" with all other assumptions varied."""
-VARIED_ASSUMPTIONS = (ALL_ASSUMPTIONS, *JOINT_CASES)
+VARIED_ASSUMPTIONS = (ALL_ASSUMPTIONS, "fast-partners", *JOINT_CASES)
 """The studies that vary all assumptions, or all but one or two."""
 OTHERS = (
     VALIDATION,

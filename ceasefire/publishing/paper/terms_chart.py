@@ -53,6 +53,7 @@ TERMS = (
     Term("few", "Only the US, Britain and\nFrance give the guarantee", "a smaller coalition"),
     Term("us-late", "The US signs on day 180,\nnot at once", "a late US signature"),
     Term("line", "Western troops stand on the\nfront line, not behind it", "troops on the front line"),
+    Term("more-troops", "60,000 Western troops,\nnot 22,500", "a larger Western force"),
 )
 
 
