@@ -370,7 +370,13 @@ class ChoiceAnswer:
             *self._term_notes(),
         ]
         own = Exhibit(question=QUESTION, results=self.results).with_notes([*own_notes, self._method_note()])
-        lists = ("warnings", "rests_on", "caveats", "method")
-        both = replace(usual, **{name: [*getattr(own, name), *getattr(usual, name)] for name in lists})
-        parts = {each.name: getattr(both, each.name) for each in fields(both)}
-        return ChoiceExhibit(**parts | {"numbers": self.number_rows}, terms=self._terms_table())
+        exhibit = ChoiceExhibit(**{each.name: getattr(usual, each.name) for each in fields(usual)})
+        return replace(
+            exhibit,
+            warnings=[*own.warnings, *usual.warnings],
+            rests_on=[*own.rests_on, *usual.rests_on],
+            caveats=[*own.caveats, *usual.caveats],
+            method=[*own.method, *usual.method],
+            numbers=self.number_rows,
+            terms=self._terms_table(),
+        )

@@ -36,7 +36,7 @@ if TYPE_CHECKING:
     from analysis.results.plots.quantity_chart import ChartKind
 
 CHOICE_STUDY, BEST_FRAMEWORK = "choice.toml", "best.toml"
-ASK_THE_TALKS = "ceasefire sweep --vary talks.guarantee=given,negotiated --quantity agreed_deployment"
+ASK_THE_TALKS = "ceasefire sweep --vary talks.pressure=0,0.2,0.4 --quantity agreed_deployment"
 
 
 class DesignResult(Results):
