@@ -38,6 +38,8 @@ ROW_HEIGHTS = {"share": 0.42, "change": 0.22, "amount": 0.42}
 ARROW_HEIGHT = 0.62
 LETTER_POINTS = 4.6
 """The width of a letter in the columns beside the plot."""
+DIGIT_WIDTH = 0.54
+"""The mean width of a character of a difference, as a share of the font size."""
 MOST_ROWS_HEIGHT = 3.6
 """The height in inches into which many rows are squeezed, as far as their labels allow."""
 MOST_WRITTEN_ABOVE = 13
@@ -190,13 +192,14 @@ def _draw_differences(axes: Axes, differences: Differences, font: float) -> None
     left, right = axes.get_xlim()
     for y, case in enumerate(differences.cases):
         x, lift = (case.estimate.value, 0.7) if case.estimate.is_known else (0, -0.3)
-        side = np.digitize((x - left) / (right - left), (0.42, 0.8))  # near an edge, the text points inwards
+        number = Formatter.fix_minus(case.text or "")
+        # The text slides with its point, so that it stays between the edges of the panel.
+        shift = len(number) * DIGIT_WIDTH * font * (x - left) / (right - left)
         text = axes.annotate(
-            Formatter.fix_minus(case.text or ""),
+            number,
             (x, y),
-            (6 * (side - 1), lift * font),
+            (-shift, lift * font),
             textcoords="offset points",
-            ha=("left", "center", "right")[side],
             size=font - 0.5,
             color=case.colour,
         )
