@@ -112,9 +112,8 @@ def test_old_columns_of_a_file_stay_and_new_ones_follow():
 def test_results_display_as_text_and_html(results):
     for shown in (repr(results), results._repr_html_()):
         assert "Does it read back?" in shown and "reliability" in shown
-    levels, effects, _ = results._repr_html_().split("</table>")
-    assert levels.count("<tr>") == 1 + 2 + 2  # with both baselines
-    assert effects.count("<tr>") == 1 + 2 + 1 and "direct war" in effects
+    table, _ = results._repr_html_().split("</table>")
+    assert table.count("<tr>") == 1 + 4 + 2 and "direct war" in table  # with both baselines
 
 
 @pytest.mark.long

@@ -178,7 +178,7 @@ def test_a_changed_assumption_is_compared_on_the_same_random_numbers(tmp_path):
     assert rows["contribution", "after"] == 0 < rows["contribution", "before"]
     assert rows["survival", "difference"] == pytest.approx(-rows["contribution", "before"])
     text = " ".join(printed(*words, "response.preagreed_mean_hours=30", cwd=tmp_path).split())
-    assert re.search(r"makes no clear difference to 60-day survival \((\d+%) and \1\)", text), text
+    assert "to 30 hours leaves 60-day survival about the same" in text
 
 
 @pytest.mark.long
