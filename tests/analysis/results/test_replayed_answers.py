@@ -122,7 +122,7 @@ def test_a_denominator_without_the_field_is_shared_by_all_parts(swept):
     assert values(answer) == pytest.approx(
         [runs[f"tier_{k}_called"].sum() / runs["cases"].sum() for k in (1, 2, 3)]
     )
-    assert "the coalition's response" in str(answer) and "tier 2" not in str(answer)
+    assert "for Ukraine's own response" in answer.finding() and "tier" not in answer.finding()
 
 
 def test_a_peak_between_the_ends_is_stated_and_a_chosen_case_is_an_assumption(small):
