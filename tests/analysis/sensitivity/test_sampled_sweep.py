@@ -143,7 +143,7 @@ def test_held_out_points_confirm_the_box_in_which_deterrence_fails(tmp_path):
     concluded = sweep(study_of({"method": "latin-hypercube", "size": 120, "keys": keys}), tmp_path / "l")
     said = "\n".join(concluded.lines)
     assert (
-        "Effect below 0.50: where partners' reliability is below" in said
+        "Effect below 0.50: where the partners' reliability is below" in said
         and "Monte Carlo noise accounts for" in said
     )
     assert "and is confirmed by" in said and "not confirmed" not in said

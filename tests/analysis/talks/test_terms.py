@@ -246,7 +246,7 @@ def test_an_answer_about_pressure_names_both_rules_and_the_assumption_once(setti
     assert used in answer.paragraph
     assert f"talks.pressure_from={other}" in " ".join(answer.method)
     assert not re.search(r"[a-z]\.[a-z]", answer.paragraph)  # a reader is told no keys
-    text = " ".join(answer.text(everything=True).split())
+    text = " ".join(answer.text().split())
     assert text.count("always believed") == text.count(used) == 1
 
 
