@@ -27,9 +27,10 @@ from environment.frameworks.framework import (
     shipped,
     to_mapping,
 )
-from environment.frameworks.text import clauses, describe, differences
+from environment.frameworks.text import clauses, describe
 from experiments.settings.scenario import listed_frameworks
 from tests.support.command_line import ceasefire
+from tests.support.framework_differences import differences
 
 STATES = ("FRA", "GBR", "UKR", "USA")
 TEXT = (DATA / "frameworks" / "multi-tier.toml").read_text(encoding="utf-8")

@@ -18,9 +18,9 @@ from analysis.charts.colours import Colour
 from analysis.results.study_results import Results
 from ceasefire.page.request import own_framework
 from environment.frameworks.framework import Framework
-from environment.frameworks.text import differences
 from experiments.versioning.identity import SEMANTICS
 from tests.support.browsers import PATIENCE, assume, downloaded, hosted, open_page, visit
+from tests.support.framework_differences import differences
 from tests.support.page_server import ROOT, Served
 from tests.support.tiers import long_except
 
