@@ -147,7 +147,7 @@ def divide(axes: Axes, ratios: tuple[float, float], **options: Any) -> Axes:
     figure = axes.figure
     grid = figure.add_gridspec(1, 2, width_ratios=ratios, wspace=0.06)
     axes.set_subplotspec(grid[0])
-    panel = figure.add_subplot(grid[1], **options)
+    panel: Axes = figure.add_subplot(grid[1], **options)
     figure.sca(axes)
     return panel
 
@@ -206,7 +206,7 @@ def _draw_differences(axes: Axes, differences: Differences, font: float) -> None
         text.set_bbox({"facecolor": "white", "pad": 0.5, "linewidth": 0})  # hides the line at zero
     axes.locator_params(axis="x", nbins=4, steps=(1, 2, 5, 10))
     label_axis(axes, axes.xaxis, differences.head.replace(" (", "\n("), differences.scale)
-    axes.xaxis.label.set_size(font)
+    axes.xaxis.label.set_fontsize(font)
     axes.tick_params(axis="x", labelsize=font)
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 
 from environment.errors import BadInput
 from environment.frameworks import framework as frameworks
@@ -19,7 +19,7 @@ WIDTH = 44
 TALKS = "ceasefire talks --explain"
 MOST_FRAMEWORKS = 3
 
-type Warnings = Callable[[Iterable[str]], list[str]]
+type Warnings = Callable[[Collection[str]], list[str]]
 
 
 def explain_parameters(
