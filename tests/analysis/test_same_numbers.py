@@ -155,7 +155,7 @@ def test_the_answer_and_the_page_have_the_numbers_of_the_table(stored_sweep):
     expected = [[each.value, each.low, each.high] for each in survival]
     np.testing.assert_allclose(levels[columns].tail(3) / 100, expected, rtol=1e-4)
     shown = stored_answer(stored_sweep.parent, {"folder": stored_sweep.name})
-    assert shown["rows"] == results.answer().rows
+    assert shown["tables"][0][1:] == results.answer().rows
     downloaded = pd.read_csv(io.StringIO(shown["csv"])).query("quantity == 'survival'")
     assert downloaded["estimate"].tolist() == pytest.approx([each.value for each in survival], abs=1e-5)
 

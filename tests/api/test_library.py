@@ -65,7 +65,8 @@ def test_one_question_has_one_answer_by_every_route(compared: Results, tmp_path:
         assert tuple(numbers.loc["contribution"]) == pytest.approx(
             holds(compared.estimates, UKRAINE_ALONE), nan_ok=True
         )
-    assert compared.plot(Figure().subplots()).lines[-1].get_xdata()[0] == expected[0]
+    plan = next(line for line in compared.plot(Figure().subplots()).lines if line.get_marker() == "o")
+    assert plan.get_xdata()[0] == expected[0]
     assert compared.survival()["alive"].iloc[-1] == pytest.approx(expected[0])
     sentence = " ".join(compared.finding().split())
     assert sentence in " ".join(printed("effects", str(compared.folder)).split())

@@ -86,7 +86,8 @@ def test_a_study_gives_the_same_numbers_in_python_from_its_folder_and_in_the_com
         repr(results)
     )
     ax = results.plot(Figure().subplots())
-    assert "chance of a deal at the first attempt" in " ".join(title_of(ax).split())
+    assert " ".join(title_of(ax).split()) == results.answer().results[0]
+    assert any("first attempt" in note for note in results.answer().caveats)
     assert results.about("agreed").tidy()["estimate"].tolist() == pytest.approx(stored["agreed"].tolist())
     with pytest.raises(ceasefire.BadInput, match="missing"):
         ceasefire.TalksResults(tmp_path / "missing")
