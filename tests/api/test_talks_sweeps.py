@@ -134,7 +134,7 @@ def test_conditional_quantities_count_only_the_runs_that_they_concern():
 
 @pytest.mark.slow
 def test_a_sweep_of_talks_answers_about_every_quantity(tournament):
-    assert str(tournament).startswith("How does the chance of an agreement") and "Moody" in str(tournament)
+    assert str(tournament).startswith("The chance of an agreement, by") and "Moody" in str(tournament)
     assert (
         tournament.tidy("agreed")["estimate"].tolist()
         == tournament.about("agreed").tidy()["estimate"].tolist()
