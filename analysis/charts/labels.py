@@ -93,7 +93,7 @@ def place_labels(
 
 def _tries() -> list[tuple[float, float]]:
     """Return the candidate offsets of a label from its marker, in points, in order of preference."""
-    turns = np.linspace(0.0, 2.0 * np.pi, SIDES, endpoint=False)
+    turns = np.linspace(0.0, 2.0 * np.pi, SIDES, endpoint=False) - np.pi / 4  # first between the error bars
     return [(float(r * np.cos(t)), float(r * np.sin(t))) for r in RINGS for t in turns]
 
 

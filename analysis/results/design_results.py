@@ -150,7 +150,9 @@ class DesignResult(Results):
 
     @property
     def _chart_notes(self) -> list[str]:
-        return [*self._exhibit.conditions, self._answer.chart_source]
+        options = self._answer.options
+        key = [f"{options.label(point)}." for point in options.frontier]
+        return [*key, *self._exhibit.conditions, self._answer.chart_source]
 
     def selected(self, *quantities: str) -> Iterator[EstimateRow]:
         """Yield the rows of `tidy`, by default for the quantity to improve and the limited ones."""

@@ -98,9 +98,10 @@ def test_the_choice_its_frontier_and_its_terms_have_the_true_numbers():
 def test_the_chart_has_the_numbers_of_the_table_and_the_limit():
     result = invented()
     axes = result.plot(Figure().subplots())
-    marked = {text.get_text()[0]: text.xy for text in axes.texts if text.get_text()[1:2] == ":"}
+    marked = {text.get_text()[0]: text.xy for text in axes.texts if text.get_text()[:1].isupper()}
     for label, survival, _, risk in result.answer().rows:
         assert marked[label[0]] == pytest.approx((number_in(risk), number_in(survival)), abs=0.51)
+        assert label.partition(" (")[0] in result.caption()
     assert [5.0, 5.0] in [list(line.get_xdata()) for line in axes.lines]
 
 

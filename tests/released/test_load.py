@@ -142,7 +142,10 @@ def test_earlier_talks_keep_their_rows_and_answer_what_their_columns_allow(tmp_p
     assert was_exact.any() and not (now[low] == now[high]).any()
     is_gain = released["quantity"] == "Change due to guarantees"  # it has no interval below ten talks
     assert is_gain.any() and now.loc[is_gain, [low, high]].isna().all(axis=None)
-    is_unchanged = ~was_exact & ~is_gain
+    is_mean = released["quantity"].str.startswith("Packages") & ~was_exact  # now corrected for skewness
+    ends = [low, high]
+    assert now.loc[is_mean, ends].to_numpy() == pytest.approx(released.loc[is_mean, ends].to_numpy(), abs=3)
+    is_unchanged = ~was_exact & ~is_gain & ~is_mean
     pd.testing.assert_frame_equal(now[is_unchanged], released[is_unchanged])
     pd.testing.assert_frame_equal(now.drop(columns=uncertainty), released.drop(columns=uncertainty))
     gains = results.about("gain_ukraine").tidy()["estimate"]

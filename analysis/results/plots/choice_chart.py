@@ -12,16 +12,14 @@ from analysis.charts.axes import axes_or_new
 from analysis.charts.colours import GREEN, GREY, Colour
 from analysis.charts.heading import add_heading
 from analysis.charts.labels import place_labels
-from analysis.estimation.estimates import Estimate, Floats
+from analysis.estimation.estimates import Estimate
 from environment.support.formatting import filled
 from experiments.designs.option_studies import REFERENCE
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
-LABEL_LETTERS = 36
-ALONG_LINE = 12
-"""The points on each bar, and on each segment of the frontier, that labels avoid."""
+LABEL_LETTERS, AXIS_LETTERS = 36, 24
 EDGE = 0.02
 """The share of the axis that leaves room for a marker at zero."""
 
@@ -32,12 +30,10 @@ def plot_choice(options: ReportedOptions, finding: str, notes: Sequence[str], ax
     limit = options.goal.limits[0]
     across, upwards = options.risks(limit).measure.for_chart, options.gains.measure.for_chart
     places: dict[int, tuple[float, float]] = {}
-    bars: list[Floats] = []
     for point in options.frontier:
         risk, gain = options.risk(limit, point).times(across.scale), options.gain(point).times(upwards.scale)
         if risk.is_known and gain.is_known:
             places[point] = risk.value, gain.value
-            bars.append(np.linspace((risk.low, gain.value), (risk.high, gain.value), ALONG_LINE))
             _plot_option(axes, risk, gain, point, options.choice)
     markers = np.array([*places.values()]).reshape(-1, 2)
     gains = options.goal.sign * markers[:, 1]
@@ -47,19 +43,19 @@ def plot_choice(options: ReportedOptions, finding: str, notes: Sequence[str], ax
     if across.starts_at_zero:
         left, right = axes.get_xlim()
         axes.set_xlim(left=max(left, -EDGE * right))
-    axes.set(xlabel=across.axis, ylabel=upwards.axis)
+    axes.set(xlabel=across.axis, ylabel=filled(upwards.axis, AXIS_LETTERS))
     if finding:
         add_heading(axes, finding, notes)
 
     labels = [filled(_label(options, point), LABEL_LETTERS) for point in places]
-    line = np.linspace(steps[:-1], steps[1:], ALONG_LINE).reshape(-1, 2)
-    obstacles = np.vstack([markers, line, *bars])
-    place_labels(axes, markers, labels, obstacles[np.isfinite(obstacles).all(axis=1)])
+    place_labels(axes, markers, labels, markers)
     return axes
 
 
 def _label(options: ReportedOptions, point: int) -> str:
-    return f"{options.label(point)} (chosen)" if point == options.choice else options.label(point)
+    """Return the letter of an option, which the notes explain. The reference has its name too."""
+    label = options.label(point) if point == REFERENCE else options.letters[point]
+    return f"{label} (chosen)" if point == options.choice else label
 
 
 def _plot_option(axes: Axes, risk: Estimate, gain: Estimate, point: int, choice: int | None) -> None:
