@@ -87,7 +87,7 @@ def test_every_command_that_writes_into_a_folder_is_tested():
         for name, command in ceasefire.main.commands.items()
         if any(option.name in ("out", "export") for option in command.params)
     }
-    # They share one route to a results folder, which tests/experiments/storage/test_users_files.py checks.
+    # tests/experiments/storage/test_users_files.py checks results folders; the stages of a design are sweeps.
     with_results_folders = {"compare", "sweep", "design"}
     assert (
         commands == {command.split()[0] for command in EXPORTS.values()} | {*REFUSALS} | with_results_folders

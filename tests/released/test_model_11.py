@@ -121,8 +121,8 @@ def test_a_what_if_extends_to_the_bytes_of_the_release_and_keeps_its_warning():
     assert set_aside <= {"effect.csv", "headline.csv", "likely.json", "ukraine-acts.parquet"}  # now outdated
     for answer in (results, ceasefire.load("europe")):
         text = " ".join(repr(answer).split())
-        assert "expires after 20 days?" in text
-        assert "Warning:" in text and "Ukraine's own action" in text
+        assert " to 20 days " in answer.finding()
+        assert "Ukraine's own action" in " ".join(answer.answer().warnings)
         assert "--set model_version=11 --change entry.term_days=20" in text
 
 

@@ -225,7 +225,7 @@ def test_stored_results_open_whole_and_say_which_version_made_them(stored: Path)
     ):  # a short answer names the version only if it is an earlier one
         texts += [repr(results), printed("effects", str(stored))]
     for found in texts:
-        assert re.search(version_pattern(stored), found), found[:500]
+        assert re.search(version_pattern(stored), " ".join(found.split())), found[:500]
 
 
 def test_resuming_leaves_the_tables_of_release_1_in_place_until_new_runs_outdate_them(tmp_path: Path) -> None:
