@@ -375,7 +375,7 @@ class ChangeResults(ExperimentResults):
 
     @property
     def _settings(self) -> str:
-        """The settings of the comparison in words, with a remark if the change replaces any of them."""
+        """The settings of the comparison in words, for charts, with what the result does not say about the change."""
         words = self.results.wording.settings
         replaced_keys = parameter_keys(self.results.study.settings) & parameter_keys(self.changes[0])
         listed_changes = long_list(describe_settings(self.changes[0]))
@@ -383,6 +383,9 @@ class ChangeResults(ExperimentResults):
             before = [f"before the change, {clause}" for clause in words.items]
             after = [f"after the change, {clause}" for clause in listed_changes]
             return Clauses.of(before + after)
+        if self._is_single and len(self.changes[0]) > 1:  # the result does not give their values
+            before = [f"{words} before the change"] if words and replaced_keys else list(words.items)
+            return Clauses.of([*before, f"after the change, {describe_settings(self.changes[0])}"])
         is_only_setting = self._is_single and len(words.items) == len(self.changes[0]) == 1
         if is_only_setting and self.changes[0].keys() <= self.study.settings.keys():
             return ""  # the result names both values

@@ -6,6 +6,8 @@ from dataclasses import replace
 
 import numpy as np
 import pytest
+from matplotlib.figure import Figure
+from matplotlib.text import Text
 
 from analysis.answers.exhibit_table import REFERENCE, SAME, UNCLEAR
 from analysis.answers.patterns import Pattern
@@ -244,6 +246,14 @@ def test_a_what_if_names_the_old_and_the_new_value():
     several = what_if({"army": 600_000, "reliability": 0.9, "troops": 10_000}).answer()
     assert several.results[0].startswith("Changing 3 settings from the old values to the new values raises")
     assert several.given[0] == "size of Ukraine's army, new value: 600,000 soldiers (old: 800,000 soldiers)"
+
+
+@pytest.mark.slow
+def test_the_chart_and_the_caption_of_several_changes_give_their_values():
+    changed = what_if({"army": 600_000, "reliability": 0.9, "state.Poland.takes_part": 0})
+    drawn = " ".join(text.get_text() for text in changed.plot(Figure().subplots()).figure.findobj(Text))
+    for text in (" ".join(drawn.split()), changed.caption()):
+        assert all(words in text for words in ("after the change", "600,000", "is 90%", "Poland stays out"))
 
 
 def test_a_what_if_under_other_assumptions_has_their_mean_and_the_deciding_one():
