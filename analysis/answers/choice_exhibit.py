@@ -255,8 +255,8 @@ class ChoiceAnswer:
             f"the limit on {self.options.risks(limit).measure.noun}" if self._goal.limits[1:] else "the limit"
         )
         text = (
-            f"Under other assumptions, the choice breaks {name} in about {format_percent(share.value, 0)} "
-            f"of {self._over_sets.sets:,} sets"
+            f"Judged from {self._over_sets.sets:,} sets of other assumptions, the choice breaks {name} "
+            f"in about {format_percent(share.value, 0)} of such sets"
         )
         against = (
             f" ({self.options.reference_name}: {format_percent(before.value, 0)})" if self._choice else ""
