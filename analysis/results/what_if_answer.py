@@ -20,7 +20,6 @@ from analysis.answers.without_effect import with_changes
 from analysis.estimation.effects.factorial import Factorial, Place
 from analysis.estimation.over_assumptions import OverAssumptions
 from analysis.estimation.reported import Estimate
-from analysis.results.plots.chart_notes import given_note
 from analysis.results.quantity_results import QuantityResults
 from analysis.wording.assumptions import assuming_briefly
 
@@ -113,7 +112,6 @@ class WhatIfAnswer:
                     LabelledCurve(table, TableLine(label, point), name=label, words=label, days=days)
                 )
         notes = [
-            *given_note(self._experiment),
             *assuming_briefly(self._experiment.settings),
             self.basis_note(),
             *self._facts.risk_notes,

@@ -5,7 +5,6 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping, Sequence
 
-from analysis.answers.asking.experiment import Experiment
 from analysis.answers.exhibit_notes import WIDENED, boxed_notes
 from analysis.charts.factor_chart import FactorChart
 from analysis.estimation.arms import YEAR
@@ -22,18 +21,12 @@ from analysis.wording.phrases import OVER_SETS, capital, monte_carlo
 def notes_below_chart(subject: QuantitySubject, key_and_warnings: Sequence[str]) -> list[str]:
     """Return the settings and definitions, followed by the `chart_notes`."""
     return [
-        *given_note(subject.experiment),
         *assuming_briefly(subject.experiment.settings),
         subject.measure.quantity.definition,
         *subject.facts.unit_definitions,
         *subject.facts.framework_definitions,
         *key_and_warnings,
     ]
-
-
-def given_note(experiment: Experiment) -> list[str]:
-    """Return the values that the result does not name, such as those of a what-if with several settings."""
-    return [f"Given: {'; '.join(experiment.given)}."] if experiment.given else []
 
 
 def shared_warnings(subject: QuantitySubject) -> list[str]:

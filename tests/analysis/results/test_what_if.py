@@ -129,14 +129,3 @@ def test_the_chart_shows_the_printed_difference_with_its_interval(what_if):
     before, after, _ = what_if.tidy("survival")["estimate"]
     assert_draws_table(panel, what_if.answer())
     assert number_in(what_if.answer().rows[1][2]) == pytest.approx(100 * (after - before), abs=0.5)
-
-
-def test_a_chart_names_the_settings_that_its_title_only_counts():
-    changes = {"reliability": 0.2, "arrival_hours": 72, "troops": 5000}
-    result = compare("plan", changes=changes, runs=4, days=10, workers=1, progress=False)
-    given = [line for line in result.answer().given if "new value" in line]
-    assert len(given) == len(changes)
-    for plot in (result.plot, result.plot_survival):
-        figure = plot(Figure((7.4, 3), layout="constrained").subplots()).figure
-        notes = " ".join(figure.get_supxlabel().split())
-        assert [line for line in given if line not in notes] == []
