@@ -308,7 +308,8 @@ def test_posterior_means_of_version_7_are_reported_as_other_runs_and_traced(
     monkeypatch.setattr("analysis.documents.report.report_files.report_pdf", lambda _: b"")
     monkeypatch.setattr("analysis.documents.report.report_files.crate_json", lambda *_: b"{}")
     printed("report", str(stored))
-    assert "runs at fixed parameters" in (stored / "report" / "report.html").read_text("utf-8")
+    page = (stored / "report" / "report.html").read_text("utf-8")
+    assert "intervals at fixed parameters" in page and "..</strong>" not in page
     assert "Other runs, over calibrated" in (stored / "report" / "tables" / "likely.tex").read_text("utf-8")
     for name, file in (
         ("likely-holds_added", "likely.json"),

@@ -15,7 +15,6 @@ from analysis.estimation.point_columns import joined, place_cells
 from analysis.estimation.quantities import HOLDS, QUANTITIES
 from analysis.wording.named_numbers import NamedEstimate, Selector, round_significant
 from analysis.wording.notes import ranked
-from analysis.wording.phrases import capital
 from analysis.wording.tables import Cell, Table
 
 if TYPE_CHECKING:
@@ -59,7 +58,7 @@ def main_tables(data: ReportContext) -> list[Table]:
             tuple(rows),
             "l".ljust(len(heads), "r"),
             ESTIMATES,
-            capital(data.results.finding()),
+            data.results.finding().removesuffix("."),
             notes,
             joined(pd.DataFrame(records)),
             tuple(numbers),

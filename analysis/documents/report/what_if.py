@@ -12,7 +12,6 @@ from analysis.documents.report.measured_numbers import OWN
 from analysis.documents.report.report_data import ReportContext
 from analysis.results.changes import ChangeResults
 from analysis.wording.named_numbers import NamedEstimate, Selector
-from analysis.wording.phrases import capital
 from analysis.wording.tables import Cell, Table
 from experiments.designs.study_model import CHANGE
 
@@ -55,7 +54,7 @@ def change_table(data: ReportContext, changed: ChangeResults) -> Table:
     )
     heads = tuple(" ".join(head.split()) for head in answer.heads)
     rows = tuple(tuple(map(Cell, row)) for row in answer.rows)
-    title, notes = capital(changed.finding()), " ".join(answer.notes)
+    title, notes = changed.finding().removesuffix("."), " ".join(answer.notes)
     return Table(heads, rows, "l".ljust(len(heads), "r"), CHANGE, title, notes, frame, tuple(numbers))
 
 
