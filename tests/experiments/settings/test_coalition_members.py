@@ -112,7 +112,7 @@ def test_the_command_and_python_have_the_runs_that_are_set_by_hand(tmp_path, unr
     by_hand = ceasefire.compare(changes=BY_HAND, out=tmp_path / "hand", **SMALL)
     for result in (called, ceasefire.load(tmp_path / "typed")):
         pd.testing.assert_frame_equal(result.runs, by_hand.runs)
-        assert text.startswith(str(result)) and UNITED_STATES_STAYS in " ".join(text.split())
+        assert text.startswith(str(result)) and UNITED_STATES_STAYS.brief in " ".join(text.split())
         assert "acts alongside the United States." in result.answer().paragraph
     assert " to the United Kingdom and France " in called.finding()
 
