@@ -391,7 +391,7 @@ def test_the_search_finds_settings_by_everyday_words(more):
         "speed": "mean arrival time",
         "pause": "signs in bad faith",
         "France": "Strength of France",
-        "withdraw": "Withdrawal day",
+        "withdraw": "Withdrawal date",
         "drone": "deep strike",
         "energy": "deep strike",
     }.items():
