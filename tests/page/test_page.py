@@ -41,7 +41,7 @@ def counted(page: Page) -> list[int]:
 
 
 def test_the_headline_equals_compare(opened: Page, default_comparison: Results) -> None:
-    rows = default_comparison.answer().rows
+    rows = default_comparison.answer().rows[::-1]  # the page begins with the baselines
     assert [f"{count}%" for count in numbers(opened)] == [row[1].split()[0] for row in rows]
     assert f"With the plan, {numbers(opened)[2]} of 100" in opened.inner_text("#answer-title")
     gain, interval = rows[2][2].removeprefix("+").split(" (")

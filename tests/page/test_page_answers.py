@@ -101,12 +101,15 @@ def test_the_headline_is_what_compare_prints(stored: dict[str, Any], default_com
         assert answer[name]["holds"] == pytest.approx([row.value, row.low, row.high], abs=1e-6)
     added = results.table.row("holds", 0, UKRAINE_ALONE)
     assert answer["best"]["added"] == pytest.approx([added.value, added.p05, added.p95], abs=1e-6)
-    monitors, acts, plan = results.answer().rows
+    plan, acts, monitors = results.answer().rows
     assert [row[1] for row in (monitors, acts, plan)] == [
-        f"{said[arm]}% ({answer['likely'][arm]})" for arm in ("monitors", "acts", "plan")
+        f"{said[arm]}%" for arm in ("monitors", "acts", "plan")
     ]
+    for name, arm in TABLE_ARMS.items():  # the exhibit gives no interval of a level
+        row = results.table.row("holds", 0, arm=arm)
+        assert answer["likely"][name] == f"{100 * row.p05:.0f} to {100 * row.p95:.0f}"
     assert plan[2].endswith(f"({answer['likely']['added']})") and answer["likely"]["added"] in said["added"]
-    assert plan[-1] == said["war"] and said["war"] in answer["text"]
+    assert said["war"].startswith(f"{plan[-1]} (") and said["war"] in answer["text"]
 
 
 def test_questions_and_positions_with_the_same_settings_agree(stored: dict[str, Any]) -> None:
