@@ -12,6 +12,7 @@ from matplotlib.figure import Figure
 from analysis.answers.varied_assumptions import varied_rows
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.over_assumptions import OverAssumptions
+from analysis.estimation.vocabulary import Measure
 from analysis.wording.named_numbers import number, registry
 from analysis.wording.table_files import signed_csv
 from ceasefire.publishing.paper.plan import SOURCES, VARIED_TERMS, PaperResults, load_plan
@@ -93,7 +94,7 @@ def test_the_numbers_of_a_term_are_those_of_its_answer(decides, tmp_path):
     ends = {key: np.add.outer(pair, noise) for key, pair in means.items()}
     varied = OverAssumptions(9, sets, ends, dict.fromkeys(ends, (0, 1)))
     results = PaperResults(load_plan(), tmp_path)
-    rows = varied_rows(varied, {"case": "difference"}, "one-year survival")
+    rows = varied_rows(varied, {"case": "difference"}, Measure.named("survival"))
     results.folder("varied-army").mkdir()
     results.file("varied-army").write_bytes(signed_csv(answer_table(SimpleNamespace(numbers=lambda: rows))))
     numbers = registry(varied_term_numbers(results, "varied-army"))

@@ -182,7 +182,8 @@ def test_equal_runs_under_other_assumptions_have_a_margin_of_three_runs():
     numbers = varied.to_dict()
     assert (numbers["change_low"], numbers["change_high"]) == pytest.approx((-3 / 1000, 3 / 1000))
     assert numbers["p05"] is numbers["p95"] is None
-    assert [estimate.high for estimate in varied.tried[0][1:]] == pytest.approx([3 / 100] * 3)
+    [ends] = varied.tried
+    assert [ends.at_low.high, ends.at_high.high, ends.difference.high] == pytest.approx([3 / 100] * 3)
 
 
 @pytest.mark.parametrize("noise", [1e-9, 1e-4, 1e-2, 0.3])
@@ -191,7 +192,9 @@ def test_the_noise_of_control_variates_never_narrows_that_margin(noise):
     ends = {"key": random.normal(0, noise, (2, 25))}
     varied = OverAssumptions(1, random.normal(0, noise, (50, 20)), ends, {"key": (0, 1)})
     assert varied.effect.high - varied.effect.low >= 6 / 1000 - 1e-12
-    assert all(estimate.high - estimate.low >= 6 / 100 - 1e-12 for estimate in varied.tried[0][1:])
+    [ends] = varied.tried
+    for estimate in (ends.at_low, ends.at_high, ends.difference):
+        assert estimate.high - estimate.low >= 6 / 100 - 1e-12
 
 
 def test_only_an_interval_without_width_is_changed():

@@ -142,5 +142,5 @@ def test_the_bars_of_five_ranked_assumptions_hold_simultaneously():
     """The error is 0.4 / sqrt(1600), or one point, and Bonferroni's margin is 2.58 errors instead of 1.96."""
     move = Paired.ratio(np.resize([-0.3, 0.5], 1600), np.ones(1600)).to_estimate()
     estimates = SimpleNamespace(facts=None, changes=[{"reliability": 0.8}] * 5, moves=[move] * 5)
-    case = AssumptionRanking(estimates, conditions=[])._assumption_case(0)
-    assert case.interval == pytest.approx((0.0742, 0.1258), abs=0.0005)
+    bar = AssumptionRanking(estimates, conditions=[])._difference(0).estimate
+    assert (bar.low, bar.high) == pytest.approx((0.0742, 0.1258), abs=0.0005)
