@@ -69,7 +69,7 @@ The data count only events in which someone died, so the later truces have small
 
 **Violence fell further after both Minsk agreements than in the model.** Both followed open war, whereas the model's pre-truce period has none. That does not explain the miss in 2020.
 
-**The first [recorded prediction](prediction-{version}.md) fails on both agreements**, because its baseline, days 1 to 14, includes the last days of open war.
+**The first [recorded prediction](predictions/prediction-{version}.md) fails on both agreements**, because its baseline, days 1 to 14, includes the last days of open war.
 In the next two weeks, fatal events fell by {falls[0]:.0%} and {falls[1]:.0%}, whereas the model's violations rise by a median of {rise:.0%}.
 In hindsight, the misses disappear if the baseline starts on day {starts[0]} and on day {starts[1]}, respectively.
 Two fairer tests, a later baseline and the duration, were declared after the first miss:
@@ -77,11 +77,11 @@ Two fairer tests, a later baseline and the duration, were declared after the fir
 {tests}
 
 Brackets give the model's 95% range. Both agreements pass the fairer tests, but these are weak and not blind. Days 15 to 28 have only {events[0]} and {events[1]} events,
-Minsk II was violated from its first day, and the model was calibrated to monitors' counts from its later years. The [second prediction](prediction.md) uses the later baseline.
+Minsk II was violated from its first day, and the model was calibrated to monitors' counts from its later years. The [second prediction](predictions/prediction.md) uses the later baseline.
 
 **The model cannot test whether Minsk failed for lack of enforcement**, because it assumes that enforcement deters.
 
-These results are for model version {semantics}, from `python -m benchmarks.events --export FILE --write`, which also prints each [measure](events.md#measures).
+These results are for model version {semantics}, from `python -m benchmarks.events --export FILE --write`, which also prints each [measure](../how-to/event-data.md#measures).
 Data: Georeferenced Event Dataset, [Uppsala Conflict Data Program](https://ucdp.uu.se), Uppsala University, CC BY 4.0."""  # noqa: E501
 
 

@@ -33,8 +33,7 @@ from environment.engine.compiler.kernel import ROOT
 from experiments.running.warmup import warm
 from experiments.uncertainty.posterior import draws
 
-DOCS = ROOT / "docs"
-PAGE, HEADING = DOCS / "validation.md", "Truces in Donbas"
+PAGE, HEADING = ROOT / "docs" / "explanation" / "validation.md", "Truces in Donbas"
 """Where the documentation shows the comparison with real truces."""
 START = date(2025, 6, 12)
 COLUMNS = ("truce", "measure", "observed", "model", "verdict")
@@ -241,7 +240,9 @@ def benchmark(
 @click.option("--runs", default=500, help="Simulated cease-fires that they are compared with.")
 @click.option("--after", default=28, help="Days since the beginning that are known of them.")
 @click.option("--events", default=1_000_000, help="Events of the large export.")
-@click.option("--write", is_flag=True, help="Write the verdicts on the real truces into docs/validation.md.")
+@click.option(
+    "--write", is_flag=True, help="Write the verdicts on the real truces into docs/explanation/validation.md."
+)
 @click.option("--read", hidden=True)
 def main(read: str | None, **options: Any) -> None:
     """Check the comparison with event data."""

@@ -18,7 +18,7 @@ from docs._site.examples import is_current, pages_with_output, run_page, store_o
 
 DOCS = Path(__file__).resolve().parent
 BUILD = DOCS.parent / "build"
-SHORT_PAGES = ("how-to/install.md", "how-to/mesa.md", "exercise.md", "tutorials/first-comparison.md")
+SHORT_PAGES = ("how-to/install.md", "how-to/mesa.md", "how-to/exercise.md", "tutorials/first-comparison.md")
 """The pages whose examples run in every check. Most others simulate thousands of cease-fires."""
 
 

@@ -4,7 +4,8 @@ Measures are relative to two weeks of the cease-fire, because the model does not
 A comparison with event data only reads the recorded ranges, so later changes to the model cannot affect the test.
 
 To add a prediction, run ``ceasefire predict --out DIR``, list its file in `REGISTERED`, move the current page to
-``docs/prediction-N.md``, and write the output of ``ceasefire predict`` to ``docs/prediction.md``.
+``prediction-N.md`` in ``docs/explanation/predictions/``, and write the output of ``ceasefire predict`` to
+``prediction.md`` there.
 """
 
 from __future__ import annotations

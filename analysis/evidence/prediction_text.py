@@ -77,7 +77,8 @@ The ranges are wide, and a cease-fire in which nothing changes can fall within t
 ceasefire predict --events events.csv --from 2027-03-01
 ```
 
-The command reads [event data](events.md#data) from the cease-fire's first day; if it has ended, add `--to`. Sparse
+The command reads [event data](../../how-to/event-data.md#data) from the cease-fire's first day; \
+if it has ended, add `--to`. Sparse
 data are noisier, so there are ranges for sources that record {sizes} violations in {baseline}. The
 tables show the largest size. The command uses the largest size and the longest period that your data reach.
 
@@ -100,7 +101,7 @@ digest of the model's rules at the time began with `{rules}`.
 EARLIER = """
 ## Earlier predictions
 
-**The predictions whose baseline is days 1 to 14 [fail on both Minsk agreements](validation.md#truces-in-donbas)**,
+**The predictions whose baseline is days 1 to 14 [fail on both Minsk agreements](../validation.md#truces-in-donbas)**,
 because open war was still winding down. We moved the baseline after seeing this, so Minsk is no blind test of it.
 
 A recorded prediction is never edited or replaced. The command gives the verdict of each, and the table of the latest

@@ -61,9 +61,11 @@ from experiments.versioning.model_record import recorded
 
 FIGURE, PAPER = "reliability.png", "paper.pdf"
 """The two files that are written next to the findings page instead of into its subfolder."""
-VALIDATION_PAGE = "validation.md"
-"""The page of the manual, beside the published findings, that quotes the results of the validation."""
-REGENERATE = "ceasefire findings --all --out docs/findings.md --readme README.md"
+INDEX = "index.md"
+"""A page of this name has its folder to itself, so the files beside it are not named after it."""
+VALIDATION_PAGE = "explanation/validation.md"
+"""The page that quotes the results of the validation, relative to the manual's folder."""
+REGENERATE = "ceasefire findings --all --out docs/findings/index.md --readme README.md"
 
 type Readme = tuple[Path, str]
 """The path and text of a README whose main result is to be updated."""
@@ -203,7 +205,7 @@ def publish(
     else:
         _write_page(page, _page_files(paper, estimates, command, page))
         if _is_published(page) and estimates.is_stored(VALIDATION):
-            _update_validation(page.with_name(VALIDATION_PAGE), paper)
+            _update_validation(committed.FOLDER.parents[1] / VALIDATION_PAGE, paper)
         print(f"Findings: {page}\nFigure: {page.parent / FIGURE}")
         if PAPER in paper.files:
             print(f"Paper: {page.parent / PAPER}")
@@ -235,12 +237,14 @@ def _update_validation(page: Path, paper: Paper) -> None:
 
 def _subfolder(page: Path) -> str:
     """Return the name of the folder, beside the page, that has its figures and estimates."""
+    if page.name == INDEX:
+        return "estimates"
     return page.stem if page.suffix else f"{page.name}-files"
 
 
 def _further_page(page: Path) -> str:
     """Return the name of the page of further findings, beside the page."""
-    return f"{page.stem}-further.md"
+    return "further.md" if page.name == INDEX else f"{page.stem}-further.md"
 
 
 def _page_files(paper: Paper, estimates: CommittedEstimates, command: str, page: Path) -> dict[str, bytes]:

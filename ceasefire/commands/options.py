@@ -215,7 +215,7 @@ format_option = option(
 workers_option = option("--workers", help="Number of processes. [default: all cores]", type=IntRange(1, 1024))
 cluster_option = option(
     "--cluster",
-    help="Dask scheduler to run on, tcp://HOST:PORT or tls://HOST:PORT (docs/cluster.md).",
+    help="Dask scheduler to run on, tcp://HOST:PORT or tls://HOST:PORT (docs/how-to/cluster.md).",
     metavar="ADDRESS",
 )
 

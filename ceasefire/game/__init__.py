@@ -1,4 +1,4 @@
-"""Play one or more seats of a simulated cease-fire from outside the model (docs/game.md).
+"""Play one or more seats of a simulated cease-fire from outside the model (docs/how-to/take-a-seat.md).
 
 `Game` stops at each decision of its seats. `env` and `SeatEnv` adapt it to PettingZoo and Gymnasium, and need the
 extra ``game``.

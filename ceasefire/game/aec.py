@@ -23,7 +23,7 @@ def env(
     """Return a PettingZoo AEC environment whose agents are the seats.
 
     An episode is one cease-fire, and seats act when the cease-fire asks them. Rewards are the changes in
-    `Game.payoff`. A masked action raises `BadInput` and changes nothing. docs/game.md has the details.
+    `Game.payoff`. A masked action raises `BadInput` and changes nothing. docs/how-to/take-a-seat.md has the details.
 
     Parameters
     ----------

@@ -1,4 +1,4 @@
-"""The JSON record of a game: its versions, how it is read and checked, and its account in words (docs/game.md)."""
+"""The JSON record of a game: its versions, how it is read and checked, and its account in words."""
 
 from __future__ import annotations
 

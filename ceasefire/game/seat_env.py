@@ -22,7 +22,7 @@ class SeatEnv(gymnasium.Env[Observation, Any]):
 
     An episode is one cease-fire. The reward is the change in `Game.payoff`. A masked action changes nothing and sets
     ``info["illegal_action"]``. The last step's ``info["outcomes"]`` has the outcomes.
-    docs/game.md has the details.
+    docs/how-to/take-a-seat.md has the details.
 
     Parameters
     ----------

@@ -36,8 +36,8 @@ from packaging_support.names import VERSION
 SITE = Path(__file__).with_name("site")
 DATA = SITE / "data"
 """Root folder of the repository or of the installed package."""
-PAPER, FINDINGS = ROOT / "docs" / "paper.pdf", ROOT / "docs" / "findings.md"
-ESTIMATES = ROOT / "docs" / "findings"
+FINDINGS = ROOT / "docs" / "findings"
+PAPER, ESTIMATES = FINDINGS / "paper.pdf", FINDINGS / "estimates"
 REPORTS = ("unn2026", "paris2026")
 """The entries of references.bib that describe the plan."""
 READINGS = ("fearon1995", "fortna2003", "powell2006", "raiffa1982", "schelling1966", "werner2005")
@@ -178,7 +178,7 @@ def _sources() -> list[str]:
 
 def _references(keys: Sequence[str]) -> list[dict[str, str]]:
     """Return the BibTeX fields of some entries of references.bib."""
-    text = (ROOT / "references.bib").read_text("utf-8")
+    text = (ROOT / "docs" / "references.bib").read_text("utf-8")
     entries = (text.partition(f"{{{key},\n")[2].partition("\n}")[0] for key in keys)
     return [
         {name: re.sub("[{}]", "", value) for name, value in re.findall(r"(\w+) = \{(.*)\}", entry)}
@@ -194,7 +194,7 @@ def _findings_html() -> str:
     """Render both pages of findings, whose links to each other become local and to other pages plain text."""
     from markdown_it import MarkdownIt
 
-    pages = FINDINGS, FINDINGS.with_stem(f"{FINDINGS.stem}-further")
+    pages = FINDINGS / "index.md", FINDINGS / "further.md"
     text = "\n".join(page.read_text("utf-8") for page in pages)
     for page in pages:
         text = text.replace(f"]({page.name}#", "](#")
@@ -211,13 +211,13 @@ def findings_page() -> str:
     body = _findings_html()
     body = re.sub(
         r'<img src="([^"]+\.png)"',
-        lambda found: f'<img src="{_data_address("image/png", (FINDINGS.parent / found[1]).read_bytes())}"',
+        lambda found: f'<img src="{_data_address("image/png", (FINDINGS / found[1]).read_bytes())}"',
         body,
     )
     body = re.sub(
         r'<a href="([^":]+/([^"/]+\.csv))"',
         lambda found: (
-            f'<a download="{found[2]}" href="{_data_address("text/csv", (FINDINGS.parent / found[1]).read_bytes())}"'
+            f'<a download="{found[2]}" href="{_data_address("text/csv", (FINDINGS / found[1]).read_bytes())}"'
         ),
         body,
     )

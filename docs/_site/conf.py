@@ -26,8 +26,8 @@ html_title = f"{project} {release}"
 html_theme = "pydata_sphinx_theme"
 html_theme_options = {"header_links_before_dropdown": 8, "navbar_align": "left"}
 html_sidebars: dict[str, list[str]] = {
-    "docs/findings": [],
-    "docs/findings-further": [],
+    "docs/findings/index": [],
+    "docs/findings/further": [],
     "docs/gallery/index": [],
 }
 html_show_copyright = False

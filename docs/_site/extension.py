@@ -16,9 +16,9 @@ from docs._site.subpages import FOLDER, REFERENCE, SITE_ONLY, Subpage
 
 API = "docs/reference/api"
 APP_LINK = 'Or <a href="../app/index.html">explore the web app</a>, which needs no installation.'
-NOT_SEARCHED = re.compile(r"CHANGELOG|CONTRIBUTING|DESIGN|\w+/README")
+NOT_SEARCHED = re.compile(r"CHANGELOG|CONTRIBUTING|docs/explanation/DESIGN|\w+/README")
 """Matches the pages on the project's history and upkeep, which would crowd the results of a user's search."""
-EARLIER_PREDICTION = re.compile(r"docs/prediction-\d+")
+EARLIER_PREDICTION = re.compile(r"docs/explanation/predictions/prediction-\d+")
 """Matches the dated pages that the current prediction links to. They are in neither the navigation nor the search."""
 ROOT_PAGE = """<!doctype html>
 <html lang="en">

@@ -62,7 +62,7 @@ NO_SCHEDULER = "no Dask scheduler could be reached at {} ({}); check that `dask 
 INSTALL = f"--cluster needs Dask, which is not installed: {how_to_install('cluster')}"
 NO_CERTIFICATE = (
     "--cluster tls://...: Dask has been given no certificates: set DASK_DISTRIBUTED__COMM__TLS__CA_FILE, "
-    '..._TLS__CLIENT__CERT and ..._TLS__CLIENT__KEY (docs/cluster.md, "Security")'
+    '..._TLS__CLIENT__CERT and ..._TLS__CLIENT__KEY (docs/how-to/cluster.md, "Security")'
 )
 STALE = f"its code, {ROOT}, has changed on disk since it started: restart it"
 

@@ -35,5 +35,5 @@
 #heading(numbering: none)[Data and replication]
 
 Apart from the historical figures and the checks in @sec-limits, every estimate, table and chart in this paper is computed from stored simulations, and each finding is printed only if a stated condition on the numbers is true. Some of these conditions were written or revised after seeing the results, so they keep the text true to the numbers but are not tests declared in advance. That also applies to the conditions that use a second seed. The code is open source, but has no archival identifier yet. After #raw("ceasefire paper --make") has run the studies,
-#raw("ceasefire paper") rebuilds the paper byte for byte, and #raw("ceasefire trace NAME") recalculates any number. The supplement, #raw("docs/supplement/") in the repository,
+#raw("ceasefire paper") rebuilds the paper byte for byte, and #raw("ceasefire trace NAME") recalculates any number. The supplement, #raw("docs/findings/supplement/") in the repository,
 has further tables, the studies with their seeds, and the conditions of all claims. The calibration targets, the coded cases and their coding rule are in #raw("analysis/evidence/").

@@ -44,7 +44,7 @@ def stored_run_count(folder: Path) -> int:
 
 def test_the_guides_lines_give_the_printed_survival_and_rate(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    (block,) = (each for each in fences("docs/results-folders.md") if "runs.csv" in each.body)
+    (block,) = (each for each in fences("docs/how-to/results-folders.md") if "runs.csv" in each.body)
     names: dict = {}
     exec(block.body.replace("runs=200", "runs=24, workers=1, figures=False"), names)
     table, results = names["table"], ceasefire.load("results/mine")

@@ -176,7 +176,7 @@ def test_a_masked_action_changes_nothing() -> None:
 
 
 def test_the_manual_lists_every_observation_and_action() -> None:
-    named = set(re.findall(r"`(\w+)`", (ROOT / "docs/game.md").read_text("utf-8")))
+    named = set(re.findall(r"`(\w+)`", (ROOT / "docs/how-to/take-a-seat.md").read_text("utf-8")))
     assert set(FEATURES) <= set(
         re.findall(r"``(\w+)``", (ROOT / "ceasefire/game/spaces.py").read_text("utf-8"))
     )

@@ -41,7 +41,7 @@ def text_of(markup):
 
 def published(quantity):
     """Return the findings' estimates of a quantity by reliability."""
-    with (ROOT / "docs/findings/reliability.csv").open(encoding="utf-8", newline="") as file:
+    with (ROOT / "docs/findings/estimates/reliability.csv").open(encoding="utf-8", newline="") as file:
         rows = [
             row for row in csv.DictReader(file) if (row["incentive"], row["days"]) == ("calibrated", "365")
         ]

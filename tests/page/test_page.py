@@ -315,7 +315,7 @@ def test_an_export_answers_without_javascript_and_has_its_documents(browser: Bro
 def test_the_documented_iframe_embeds_an_export(
     context: BrowserContext, exported: str, tmp_path: Path, sandbox: str
 ) -> None:
-    line = re.search("<iframe .*</iframe>", (ROOT / "docs" / "console.md").read_text("utf-8"))
+    line = re.search("<iframe .*</iframe>", (ROOT / "docs/how-to/web-app.md").read_text("utf-8"))
     assert line
     frame = re.sub('src="[^"]+"', f'src="{exported}" {sandbox}', line[0])
     (tmp_path / "index.html").write_text(f'<link rel="icon" href="data:,">{frame}', "utf-8")

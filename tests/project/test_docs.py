@@ -41,12 +41,13 @@ def rules() -> dict[str, list[str]]:
     return RULES
 
 
-SUBMODELS = rows("ODD.md", "7 Submodels")
+ODD, BIBLIOGRAPHY = "docs/explanation/ODD.md", "docs/references.bib"
+SUBMODELS = rows(ODD, "7 Submodels")
 
 
 def test_the_description_lists_exactly_the_rules_of_the_code() -> None:
     assert [row[0] for row in SUBMODELS] == sorted(rules())
-    assert set(re.findall(r"\bR\d\d\b", text("ODD.md"))) == set(rules())
+    assert set(re.findall(r"\bR\d\d\b", text(ODD))) == set(rules())
 
 
 @pytest.mark.quick_cases(3)
@@ -66,14 +67,14 @@ def test_a_rule_is_listed_with_its_functions_files_and_tests(row: list[str]) -> 
 
 def test_the_description_lists_exactly_the_classes_of_events_in_order() -> None:
     listed = [
-        (int(row[0]), row[1]) for row in rows("ODD.md", "3 Process overview and scheduling") if len(row) == 3
+        (int(row[0]), row[1]) for row in rows(ODD, "3 Process overview and scheduling") if len(row) == 3
     ]
     assert listed == [(int(each), each.name) for each in EventKind]
-    assert "(time, class, sector, case, actor, sequence)" in text("ODD.md")
+    assert "(time, class, sector, case, actor, sequence)" in text(ODD)
 
 
 def test_the_description_lists_exactly_the_random_streams() -> None:
-    listed = {row[1]: int(row[0]) for row in rows("ODD.md", "4.9 Stochasticity") if row[0].isdigit()}
+    listed = {row[1]: int(row[0]) for row in rows(ODD, "4.9 Stochasticity") if row[0].isdigit()}
     assert listed == STREAMS
 
 
@@ -170,7 +171,8 @@ def test_a_shell_block_runs_only_if_it_has_output() -> None:
 def test_every_guide_has_output_and_every_page_of_the_gallery_a_picture() -> None:
     folders = [ROOT / "docs" / name for name in ("gallery", "tutorials", "how-to")]
     pages = {page for folder in folders for page in folder.glob("*.md") if page.stem != "index"}
-    pages |= {ROOT / "docs" / f"{name}.md" for name in ("game", "report", "results-folders")}
+    # These need a scheduler, the reader's data or a browser, and have tests of their own.
+    pages -= {ROOT / "docs/how-to" / f"{name}.md" for name in ("cluster", "event-data", "web-app")}
     assert pages <= set(pages_with_output(ROOT / "docs"))
     gallery = [page.read_text("utf-8") for page in pages if page.parent.name == "gallery"]
     assert len(gallery) == 9 and all("\n![" in each for each in gallery)
@@ -179,14 +181,13 @@ def test_every_guide_has_output_and_every_page_of_the_gallery_a_picture() -> Non
 
 def test_the_manual_has_fewer_than_52_500_words() -> None:
     names = [*DOCUMENTS, "benchmarks/README.md", "paper/README.md", ".github/ISSUE_TEMPLATE/bug_report.md"]
-    pages = (name for name in names if not name.startswith(("ODD.md", "docs/reference/generated/")))
+    pages = (name for name in names if not name.startswith((ODD, "docs/reference/generated/")))
     assert sum(len(text(name).split()) for name in pages) < 52_500
 
 
 def anchors(name: str) -> set[str]:
     heads = re.findall(r"^#+ (.*)$", text(name), re.MULTILINE)
-    explicit = re.findall(r'<a id="([^"]+)"', text(name))
-    return {re.sub(r"[^\w\- ]", "", head.lower()).replace(" ", "-") for head in heads} | {*explicit}
+    return {re.sub(r"[^\w\- ]", "", head.lower()).replace(" ", "-") for head in heads}
 
 
 @pytest.mark.quick_cases(1)
@@ -202,7 +203,7 @@ def test_relative_links_and_anchors_exist(name: str) -> None:
             assert anchor in anchors(target.resolve().relative_to(ROOT).as_posix()), link
 
 
-@pytest.mark.parametrize("name", ["ODD.md", "CONTRIBUTING.md", "DESIGN.md"])
+@pytest.mark.parametrize("name", [ODD, "CONTRIBUTING.md", "docs/explanation/DESIGN.md"])
 def test_files_that_are_named_exist(name: str) -> None:
     prose = re.sub(r"```.*?```|- Write `[^`]+`", "", text(name), flags=re.DOTALL)
     folders = (
@@ -215,7 +216,7 @@ def test_files_that_are_named_exist(name: str) -> None:
 
 
 @pytest.mark.quick_cases(1)
-@pytest.mark.parametrize("name", [*DOCUMENTS, "references.bib"])
+@pytest.mark.parametrize("name", [*DOCUMENTS, BIBLIOGRAPHY])
 def test_a_document_names_no_download_host_and_no_path_of_a_machine(name: str) -> None:
     hosts = r"py[p]i\.org|py[t]honhosted|astral\.sh|anaconda\.|raw\.githubusercontent|/releases/download|--index-url"
     paths = r"(?<![\w.:/])/(?!tmp/\$USER)(?:home|root|tmp|work|Users|mnt|opt)/|\b[A-Z]:\\"
@@ -223,14 +224,14 @@ def test_a_document_names_no_download_host_and_no_path_of_a_machine(name: str) -
 
 
 def test_the_works_that_the_description_cites_are_in_the_bibliography() -> None:
-    entries = re.split(r"\n(?=@)", text("references.bib"))[1:]
+    entries = re.split(r"\n(?=@)", text(BIBLIOGRAPHY))[1:]
     keys = [re.match(r"@\w+\{(\w+),", entry) for entry in entries]
     assert all(keys)
     assert len({key[1] for key in keys if key}) == len(entries) >= 30
     known = {_surname(entry) + _year(entry) for entry in entries}
     name = r"[A-ZÀ-Ý][\wÀ-ÿ-]+"
     pattern = rf"({name})(?:,? (?:and |de )?{name})*(?: et al\.)? (\d{{4}})"
-    cited = {first + year for first, year in re.findall(pattern, _paragraphs(text("ODD.md")))}
+    cited = {first + year for first, year in re.findall(pattern, _paragraphs(text(ODD)))}
     assert len(cited) > 15
     assert cited <= known, cited - known
 

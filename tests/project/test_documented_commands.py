@@ -109,7 +109,7 @@ def test_the_commands_for_event_data_run(reader_folder) -> None:
     days = pd.date_range("2025-03-01", "2025-08-15")
     counts = np.random.default_rng(1).poisson(np.where(days < "2025-06-12", 40, 10))
     pd.DataFrame({"date": days, "count": counts, "country": "Ukraine"}).to_csv("events.csv", index=False)
-    documented = commands(fences("docs/events.md"))
+    documented = commands(fences("docs/how-to/event-data.md"))
     assert documented
     for words in documented:
         run_small(words[1:])

@@ -7,8 +7,8 @@ import pytest
 from tests.support.documented_names import missing_in
 from tests.support.markdown import DOCUMENTS, text
 
-USER_DOCS = [name for name in DOCUMENTS if re.match(r"README|docs/(?!prediction-\d)", name)]
-"""The manual, without the dated pages of earlier predictions."""
+USER_DOCS = [name for name in DOCUMENTS if re.match(r"README|docs/(?!.*(prediction-\d|ODD|DESIGN))", name)]
+"""The manual, without the dated pages of earlier predictions and the descriptions of the code."""
 
 
 @pytest.mark.slow

@@ -158,11 +158,11 @@ def test_findings_and_figures_without_results_are_left_out():
 
 @pytest.mark.slow
 def test_the_web_app_embeds_the_csv_files_as_downloads(tmp_path, monkeypatch):
-    (tmp_path / "findings").mkdir()
-    (tmp_path / "findings" / "talks.csv").write_bytes(b"a,b\n1,2\n")
-    (tmp_path / "findings.md").write_text("# Findings", "utf-8")
-    (tmp_path / "findings-further.md").write_text("[talks.csv](findings/talks.csv)", "utf-8")
-    monkeypatch.setattr(document, "FINDINGS", tmp_path / "findings.md")
+    (tmp_path / "estimates").mkdir()
+    (tmp_path / "estimates" / "talks.csv").write_bytes(b"a,b\n1,2\n")
+    (tmp_path / "index.md").write_text("# Findings", "utf-8")
+    (tmp_path / "further.md").write_text("[talks.csv](estimates/talks.csv)", "utf-8")
+    monkeypatch.setattr(document, "FINDINGS", tmp_path)
     link = re.search(
         r'download="talks.csv" href="data:text/csv;base64,([^"]+)"', document.findings_page.__wrapped__()
     )
@@ -396,7 +396,7 @@ def test_the_published_headline_is_what_compare_prints(default_comparison):
     added = results.table.row("holds", 0, UKRAINE_ALONE)
     mean, low, high = (round(100 * value) for value in (added.value, added.p05, added.p95))
     readme, text = (
-        " ".join((ROOT / name).read_text("utf-8").split()) for name in ("README.md", "docs/findings.md")
+        " ".join((ROOT / name).read_text("utf-8").split()) for name in ("README.md", "docs/findings/index.md")
     )
     assert f"from {alone} with Ukraine alone to {plan}." in readme
     assert f"{alone} of cease-fires last a year if Ukraine acts alone, and {plan} under the plan" in text

@@ -106,9 +106,9 @@ OTHER_RESULTS = {
 }
 """Invented CSV results of validation and talks, which would be slow to simulate."""
 OTHER_RESULTS |= dict.fromkeys(("pressure", *PRESSURE_CHECKS), OTHER_RESULTS["commitment"])
-OTHER_RESULTS["contribution-drivers"] = (SOURCES.parent / "docs/findings/contribution-drivers.csv").read_text(
-    "utf-8"
-)
+OTHER_RESULTS["contribution-drivers"] = (
+    SOURCES.parent / "docs/findings/estimates/contribution-drivers.csv"
+).read_text("utf-8")
 OTHER_RESULTS |= dict.fromkeys(VARIED_ASSUMPTIONS, OTHER_RESULTS["all-assumptions"])
 OTHER_CEASEFIRES = (
     "name,what,unit,observed_low,observed_high,ours,low,high,verdict\n"
@@ -145,13 +145,14 @@ def home(tmp_path_factory):
         (folder / name).mkdir()
         (folder / name / plan.other_results[name].file).write_text(text, encoding="utf-8")
     for name in filter(plan.questions_of, (*VARIED_ASSUMPTIONS, "pressure", *PRESSURE_CHECKS)):
-        shutil.copy(SOURCES.parent / "docs/findings" / answers_file(name), folder / name)
+        shutil.copy(SOURCES.parent / "docs/findings/estimates" / answers_file(name), folder / name)
     (folder / "validation" / "other-ceasefires.csv").write_text(OTHER_CEASEFIRES, encoding="utf-8")
-    shutil.copy(SOURCES.parent / "docs/findings/enforcers.csv", folder / "validation")
+    shutil.copy(SOURCES.parent / "docs/findings/estimates/enforcers.csv", folder / "validation")
     for name in VARIED_TERMS.values():
         (folder / name).mkdir()
         shutil.copy(
-            SOURCES.parent / f"docs/findings/{name}.csv", folder / name / plan.other_results[name].file
+            SOURCES.parent / f"docs/findings/estimates/{name}.csv",
+            folder / name / plan.other_results[name].file,
         )
     endings = (
         "ending,difference,low,high,median_day\ncollapse,-0.1,-0.2,0,\nrenounced_by_russia,0.3,0.2,0.4,14\n"

@@ -33,8 +33,9 @@ from tests.project.test_recipes import needs_git, tree
 from tests.support.command_line import ceasefire, python
 from tests.support.stored_sweeps import rendering_nothing
 
+FINDINGS = ROOT / "docs" / "findings"
 PUBLISHED = CommittedEstimates(load_plan(), committed.FOLDER)
-STORED = "run `ceasefire findings --stored --out docs/findings.md --readme README.md`"
+STORED = "run `ceasefire findings --stored --out docs/findings/index.md --readme README.md`"
 
 
 @pytest.fixture(scope="module")
@@ -45,7 +46,8 @@ def paper():
 @pytest.fixture
 def copied(tmp_path, monkeypatch):
     """Let the commands read a copy of the committed estimates."""
-    monkeypatch.setattr(committed, "FOLDER", shutil.copytree(committed.FOLDER, tmp_path / "estimates"))
+    copy = shutil.copytree(committed.FOLDER, tmp_path / "manual/findings/estimates")
+    monkeypatch.setattr(committed, "FOLDER", copy)
     return replace(PUBLISHED, home=committed.FOLDER)
 
 
@@ -61,16 +63,16 @@ def test_the_readme_and_the_findings_are_what_the_committed_estimates_give(paper
     emptied, parts = re.subn(r"(?s)(<!-- (\w+ figures) -->).*(<!-- end of \2 -->)", r"\1\3", readme)
     assert parts == 1
     command = findings._command(PUBLISHED)
-    findings.publish(paper, PUBLISHED, command, tmp_path / "findings.md", (tmp_path / "README.md", emptied))
+    findings.publish(paper, PUBLISHED, command, tmp_path / "index.md", (tmp_path / "README.md", emptied))
     assert (tmp_path / "README.md").read_text("utf-8") == readme, STORED
     for name in (
-        "findings.md",
-        "findings-further.md",
-        "findings/numbers.csv",
-        "findings/violence-prevented.csv",
+        "index.md",
+        "further.md",
+        "estimates/numbers.csv",
+        "estimates/violence-prevented.csv",
     ):
-        assert (tmp_path / name).read_text("utf-8") == (ROOT / "docs" / name).read_text("utf-8"), STORED
-    written, kept = ({*map(Path.as_posix, _files(each / "findings"))} for each in (tmp_path, ROOT / "docs"))
+        assert (tmp_path / name).read_text("utf-8") == (FINDINGS / name).read_text("utf-8"), STORED
+    written, kept = ({*map(Path.as_posix, _files(each / "estimates"))} for each in (tmp_path, FINDINGS))
     assert written == kept
 
 
@@ -79,11 +81,12 @@ def test_the_validation_page_has_the_comparisons_that_the_committed_estimates_gi
     paper, copied, monkeypatch
 ):
     monkeypatch.setattr(findings, "_page_files", lambda *_: {})
-    page = (ROOT / "docs/validation.md").read_text("utf-8")
+    page = (ROOT / "docs/explanation/validation.md").read_text("utf-8")
     emptied, parts = re.subn(r"(?s)(<!-- (\w+ figures) -->).*(<!-- end of \2 -->)", r"\1\3", page)
-    beside = copied.home.with_name("validation.md")
+    beside = copied.home.parents[1] / "explanation/validation.md"
+    beside.parent.mkdir()
     beside.write_text(emptied, "utf-8")
-    findings.publish(paper, copied, "", copied.home.with_suffix(".md"), None)
+    findings.publish(paper, copied, "", copied.home.with_name("index.md"), None)
     assert parts == 2 and beside.read_text("utf-8") == page, STORED
 
 
@@ -102,7 +105,7 @@ def test_the_estimates_support_every_claim_and_have_the_numbers_of_all_its_cases
 @pytest.mark.slow
 def test_readers_can_download_every_table_and_find_the_headline_in_it(paper):
     linked = re.findall(
-        r"\]\(findings/([^)]+\.csv)\)", (ROOT / "docs/findings-further.md").read_text("utf-8")
+        r"\]\(estimates/([^)]+\.csv)\)", (ROOT / "docs/findings/further.md").read_text("utf-8")
     )
     assert {*linked} == {path.name for path in committed.FOLDER.glob("*.csv")}
     rows = pd.read_csv(committed.FOLDER / "frameworks.csv").set_index(["incentive", "framework", "quantity"])
@@ -116,7 +119,7 @@ def test_readers_can_download_every_table_and_find_the_headline_in_it(paper):
 
 @pytest.mark.slow
 def test_the_supplement_has_the_tables_that_the_paper_refers_to(paper):
-    files = {path.stem: path.read_text("utf-8-sig") for path in (ROOT / "docs/supplement").iterdir()}
+    files = {path.stem: path.read_text("utf-8-sig") for path in (ROOT / "docs/findings/supplement").iterdir()}
     assert {"claims", "studies", "notes", "earlier"} <= files.keys()
     for name, table in finding_tables(paper.numbers).items():
         assert files[name] == table.csv(), STORED
@@ -129,12 +132,12 @@ def test_the_quoted_reliabilities_are_those_that_were_simulated():
 
 
 def test_the_passage_to_quote_and_the_findings_stay_short():
-    page = (ROOT / "docs/findings.md").read_text("utf-8")
+    page = (ROOT / "docs/findings/index.md").read_text("utf-8")
     quotation = re.search(r"(?m)^> (.*)", (ROOT / "README.md").read_text("utf-8"))[1]
     assert len(quotation.split()) <= 65
     assert "good faith" in quotation and "believes the promise" in quotation
     assert len(page.split()) <= 2000
-    assert len((ROOT / "docs/findings-further.md").read_text("utf-8").split()) <= 3000
+    assert len((ROOT / "docs/findings/further.md").read_text("utf-8").split()) <= 3000
 
 
 @pytest.mark.slow
@@ -318,13 +321,13 @@ def test_findings_all_simulates_only_the_outdated_step(copied, tmp_path, monkeyp
     assert done.exit_code == 1 and done.stdout.startswith("first-month: first-month.csv is missing or has")
     assert "\n1 outdated." in done.stdout
     for _ in range(2):  # the second time, the estimates beside the page are current
-        done = ceasefire("findings", "--all", "--out", "docs/findings.md", cwd=tmp_path)
+        done = ceasefire("findings", "--all", "--out", "docs/findings/index.md", cwd=tmp_path)
         assert done.exit_code == 0, done.output
         shutil.rmtree(tmp_path / "results")
     assert simulated == ["first-month"]
-    assert (tmp_path / "docs/findings.md").read_text("utf-8") == (ROOT / "docs/findings.md").read_text(
-        "utf-8"
-    )
+    assert (tmp_path / "docs/findings/index.md").read_text("utf-8") == (
+        ROOT / "docs/findings/index.md"
+    ).read_text("utf-8")
 
 
 WITHOUT_ENGINE = """
@@ -335,7 +338,7 @@ for name in ("run_task", "run_many", "allocate_workspace"):
     assert hasattr(loop, name), name
     setattr(loop, name, None)
 warmup.warm = None
-ceasefire.main(["findings", "--stored", "--out", "docs/findings.md", "--readme", "README.md"])
+ceasefire.main(["findings", "--stored", "--out", "docs/findings/index.md", "--readme", "README.md"])
 """
 
 
@@ -346,27 +349,27 @@ def test_a_fresh_clone_without_the_engine_rebuilds_the_documents_with_the_same_t
 
     clone, cache = tree(tmp_path / "clone"), tmp_path / "cache"
     for name in (
-        "findings.md",
-        "findings-further.md",
+        "index.md",
+        "further.md",
         "paper.pdf",
         "reliability.png",
-        "findings/numbers.csv",
-        "findings/headline.png",
+        "estimates/numbers.csv",
+        "estimates/headline.png",
         "supplement/notes.csv",
     ):
-        (clone / "docs" / name).unlink()
+        (clone / "docs/findings" / name).unlink()
     python("-c", WITHOUT_ENGINE, cwd=clone, CEASEFIRE_CACHE=str(cache))
     assert not [*cache.rglob("*.nb[ic]")], "nothing was compiled"
     for name in (
         "README.md",
-        "docs/findings.md",
-        "docs/findings-further.md",
-        *(f"docs/findings/{each}" for each in _files(committed.FOLDER)),
-        *(f"docs/supplement/{each}" for each in _files(ROOT / "docs/supplement")),
+        "docs/findings/index.md",
+        "docs/findings/further.md",
+        *(f"docs/findings/estimates/{each}" for each in _files(committed.FOLDER)),
+        *(f"docs/findings/supplement/{each}" for each in _files(ROOT / "docs/findings/supplement")),
     ):
         assert name.endswith(".png") or (clone / name).read_bytes() == (ROOT / name).read_bytes(), name
     ours, theirs = (
-        [page.extract_text() for page in pypdf.PdfReader(folder / "docs" / "paper.pdf").pages]
+        [page.extract_text() for page in pypdf.PdfReader(folder / "docs/findings/paper.pdf").pages]
         for folder in (clone, ROOT)
     )
     assert ours == theirs and 6 < len(ours) <= 14, STORED
@@ -446,11 +449,13 @@ def test_the_chart_of_deterrence_marks_the_stored_estimates_for_other_waits(pape
 @pytest.mark.slow
 def test_the_abstract_has_at_most_seven_numbers():
     pypdf = pytest.importorskip("pypdf")
-    first_page = pypdf.PdfReader(ROOT / "docs/paper.pdf").pages[0].extract_text()
+    first_page = pypdf.PdfReader(ROOT / "docs/findings/paper.pdf").pages[0].extract_text()
     abstract = re.search(r"(?s)Abstract(.+)Keywords", first_page)[1]
     assert 0 < len(re.findall(r"\d[\d.,]*", abstract)) <= 7
 
 
-@pytest.mark.parametrize("name", ["README.md", "docs/findings.md", "ceasefire/page/templates/index.html.j2"])
+@pytest.mark.parametrize(
+    "name", ["README.md", "docs/findings/index.md", "ceasefire/page/templates/index.html.j2"]
+)
 def test_no_reliability_is_quoted_as_the_share_of_requests_honoured(name):
     assert not re.search(r"honour[^%\n]{0,50}% of (\w+ )?requests", (ROOT / name).read_text("utf-8"))

@@ -220,4 +220,4 @@ def test_the_comparison_detects_the_earlier_rules():
 
 @pytest.mark.parametrize("excuse", EXCUSES, ids=lambda excuse: next(iter(excuse.off)))
 def test_the_model_description_states_every_excuse(excuse):
-    assert excuse.statement in " ".join((ROOT / "ODD.md").read_text("utf-8").split())
+    assert excuse.statement in " ".join((ROOT / "docs/explanation/ODD.md").read_text("utf-8").split())

@@ -13,7 +13,7 @@ from ceasefire.page.document import exercise_page, single_file, stored
 from tests.support.browsers import PATIENCE, hosted, launched, open_page, visit
 from tests.support.page_server import ROOT, running
 
-FOLDER = ROOT / "docs" / "page"
+FOLDER = ROOT / "docs" / "screenshots"
 SEED, DRAFT = 1181, "10101"  # a first draft in the exercise to which all three parties object
 COLOURS = 256
 

@@ -275,7 +275,7 @@ def evidence() -> Entries:
     for reason, events in incomparable().items():
         yield f"No verdict on event data: {reason}", events.answer().sentences[0]
     yield "All assumptions: high fear does harm through early renunciations", all_assumptions(0.1)[0].answer()
-    learned = LearningResult.load(ROOT / "docs" / "findings")
+    learned = LearningResult.load(ROOT / "docs/findings/estimates")
     yield "Learning: the weights explain a spread beyond its error", [*learned.answer().sentences]
     noisy = replace(learned, estimates=learned.estimates.assign(low=0.0, high=1.0))
     yield "Learning: a spread within its error", [*noisy.answer().sentences]

@@ -99,7 +99,7 @@ def calibrate(**options: Any) -> None:
 @seed_option
 @guarded
 def findings(**options: Any) -> None:
-    """Regenerate the page of current results, docs/findings.md.
+    """Regenerate the page of current results, docs/findings/index.md.
 
     By default, the four main studies are simulated and their findings are printed.
     """

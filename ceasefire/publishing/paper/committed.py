@@ -32,7 +32,7 @@ from environment.engine.sources import ROOT
 from environment.support.toml_files import read_toml
 from experiments.versioning.outdated import PROSE
 
-FOLDER = ROOT / "docs" / "findings"
+FOLDER = ROOT / "docs" / "findings" / "estimates"
 """The estimates behind the published documents."""
 PROSE_SOURCES = {
     "patterns.csv": patterns.FILE,

@@ -108,8 +108,8 @@ class CommittedTable(EstimateTable):
             if self._source is None:
                 raise NotCommitted(
                     f"the committed estimates of {self._study} lack {self.label(place)!r} at design point "
-                    f"{place.point}; request it in paper/paper.toml, or delete docs/findings/{self._study}.csv. "
-                    "`ceasefire findings --all` then repeats only this step"
+                    f"{place.point}; request it in paper/paper.toml, or delete "
+                    f"docs/findings/estimates/{self._study}.csv. `ceasefire findings --all` then repeats only this step"
                 )
             self.known[place] = estimate(self._source)
         return self.known[place]

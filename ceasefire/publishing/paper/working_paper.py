@@ -149,7 +149,7 @@ def build_paper(results: PaperResults, sources: Path = SOURCES, draft: bool = Fa
     _check_names(text, data)
     files = {f"text/{name}": content for name, content in text.items()}
     files |= {"text/data.json": json_bytes(data)}
-    files |= {f"text/{BIBLIOGRAPHY}": (ROOT / BIBLIOGRAPHY).read_bytes()}
+    files |= {f"text/{BIBLIOGRAPHY}": (ROOT / "docs" / BIBLIOGRAPHY).read_bytes()}
     files |= {f"figures/{name}": figure for name, figure in figures.items()}
     for name, table in tables.items():
         forms = {"csv": table.csv(), "tex": table.tabular(), "md": table.markdown()}

@@ -228,7 +228,10 @@ def test_exactly_the_published_predictions_fail_at_full_size():
     """Use the 800 pairs of the published table, since most of its failures are too small to find with fewer."""
     published, found = (
         table.loc[table["verdict"] == WRONG, ["name", "violator"]].fillna("").to_numpy().tolist()
-        for table in (pd.read_csv(ROOT / "docs/findings/signs.csv"), judge_signs(signs(), 800, 1, run_here))
+        for table in (
+            pd.read_csv(ROOT / "docs/findings/estimates/signs.csv"),
+            judge_signs(signs(), 800, 1, run_here),
+        )
     )
     assert found == published
 

@@ -30,6 +30,7 @@ from experiments.uncertainty.posterior import spaced_draws
 from tests.support.command_line import ceasefire
 
 START = date(2027, 3, 1)
+PAGES = ROOT / "docs" / "explanation" / "predictions"
 
 
 def tally(daily, places=None):
@@ -53,18 +54,18 @@ def test_missing_data_and_a_return_that_has_not_occurred_are_marked():
 
 
 def test_the_published_page_is_the_stored_prediction():
-    assert ceasefire("predict").stdout == (ROOT / "docs" / "prediction.md").read_text("utf-8")
+    assert ceasefire("predict").stdout == (PAGES / "prediction.md").read_text("utf-8")
 
 
 @pytest.mark.parametrize(
     ("path", "checksum"),
     [
         (REGISTERED[7], "4801e67eec319ce5"),
-        (ROOT / "docs" / "prediction-7.md", "27ac40aa7d9c96a5"),
+        (PAGES / "prediction-7.md", "3481e8465c1d2701"),
         (REGISTERED[9], "239590d42dd8d05a"),
-        (ROOT / "docs" / "prediction-9.md", "12bb4a23ff07aa0f"),
+        (PAGES / "prediction-9.md", "ff1e5b64b0645680"),
         (REGISTERED[10], "285d6b3b7735d9f8"),
-        (ROOT / "docs" / "prediction-10.md", "753bf9c1eb2e5db2"),
+        (PAGES / "prediction-10.md", "7b66825c9f7afcbb"),
         (REGISTERED[13], "b14737b62a8d5f94"),
     ],
 )

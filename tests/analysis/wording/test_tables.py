@@ -147,7 +147,7 @@ def test_three_reports_compile_in_one_document_without_overflow(reported, tmp_pa
 def test_ukrainian_and_russian_tables_compile_with_the_documented_preamble(tmp_path):
     if not IN_CI and subprocess.run(["kpsewhich", "lhcodes.mf"], capture_output=True, check=False).returncode:
         pytest.skip("needs the Cyrillic fonts of TeX Live")
-    guide = (Path(__file__).parents[3] / "docs" / "report.md").read_text("utf-8")
+    guide = (Path(__file__).parents[3] / "docs/how-to/reports.md").read_text("utf-8")
     preamble = re.findall(r"^\\usepackage.*", guide, re.MULTILINE)
     titles = [
         "Припинення вогню: Ґрунт, їхній об\u02bcєкт, п\u2019ять, «Європа» № 5 — 1\u202f000 ₴",
