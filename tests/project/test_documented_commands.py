@@ -30,12 +30,16 @@ from tests.support.command_line import ROOT, ceasefire, printed
 from tests.support.markdown import DOCUMENTS, commands, fences, text
 from tests.support.tiers import long_except
 
+OWN_TESTS = "docs/how-to/(cluster|event-data|exercise|reports|take-a-seat|web-app)"
+"""Matches the guides whose commands need a server, a player, data or an extra, and are run by other tests."""
 GUIDES = [
     name
     for name in DOCUMENTS
-    if re.match("docs/(gallery|tutorials|how-to|reference|results-folders)", name) and commands(fences(name))
+    if re.match("docs/(gallery|tutorials|how-to|reference)", name)
+    and not re.match(OWN_TESTS, name)
+    and commands(fences(name))
 ]
-EVERYDAY_GUIDES = [name for name in GUIDES if re.match("docs/(tutorials|results-folders)", name)]
+EVERYDAY_GUIDES = [name for name in GUIDES if re.match("docs/(tutorials|how-to/results-folders)", name)]
 SMALL_SOLUTION = (
     "--set opportunities.value_points=1 --set readiness.wear=0 --set readiness.initial=1 "
     "--set cohesion.fatigue_highest=0"
