@@ -157,6 +157,13 @@ def test_the_readme_is_short() -> None:
     assert len(text("README.md").split()) <= 850
 
 
+@pytest.mark.long
+def test_the_exhibit_of_the_readme_is_from_its_first_command(reader_folder) -> None:
+    (exhibit,) = (block.body for block in fences("README.md") if block.language == "text")
+    remaining = iter(printed("sweep", "reliability").splitlines())
+    assert [line for line in exhibit.splitlines() if line not in remaining] == []
+
+
 def test_the_help_recommends_the_first_steps_of_the_readme() -> None:
     first_screen = [block for block in fences("README.md") if block.heading == "Run it"]
     steps = [shlex.join(words) for words in commands(first_screen) if words[0] == "ceasefire"]
@@ -167,6 +174,7 @@ RUN_ELSEWHERE = [
     "ceasefire sweep reliability",
     "pytest",
     "ceasefire compare plan --change army=600k --assumptions",
+    "ceasefire design --limit war_risk=1%",
     "ceasefire app --dashboard",
     "ceasefire app",
     "ceasefire play --exercise",
