@@ -176,7 +176,7 @@ def test_every_guide_has_output_and_every_page_of_the_gallery_a_picture() -> Non
     assert pages <= set(pages_with_output(ROOT / "docs"))
     gallery = [page.read_text("utf-8") for page in pages if page.parent.name == "gallery"]
     assert len(gallery) == 9 and all("\n![" in each for each in gallery)
-    assert text("docs/gallery/index.md").count("[![") == 16  # other pages answer the other seven
+    assert text("docs/gallery/index.md").count("[![") == 13  # tutorials and guides answer the other four
 
 
 def test_the_manual_has_fewer_than_52_500_words() -> None:

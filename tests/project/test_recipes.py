@@ -82,20 +82,19 @@ def apply(number: int, folder: Path) -> None:
 
 @pytest.fixture(scope="module")
 def changed(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return a copy of the repository with every recipe applied, except those that add a parameter."""
+    """Return a copy of the repository with every recipe applied, except the one that adds a parameter."""
     folder = tree(tmp_path_factory.mktemp("tree"))
     for number in RECIPES:
-        if number not in WITH_PARAMETER:
+        if number != WITH_PARAMETER:
             apply(number, folder)
     return folder
 
 
 @pytest.fixture(scope="module")
 def with_parameter(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return a copy with only parameters added, because they must keep the digests that other recipes change."""
+    """Return a copy with only the parameter added, because it must keep the digests that other recipes change."""
     folder = tree(tmp_path_factory.mktemp("tree"))
-    for number in WITH_PARAMETER:
-        apply(number, folder)
+    apply(WITH_PARAMETER, folder)
     return folder
 
 
@@ -132,7 +131,10 @@ def follow(number: int, folder: Path, compiled: bool) -> Iterator[str]:
 
 
 def check_rule(printed: list[str]) -> None:
-    new_rule, default, frozen = (json.loads(each)["outcomes"] for each in printed[2:])
+    _, listed, *runs, tested = printed
+    assert "Wrote docs" in listed
+    assert re.search(r"\b\d+ passed", tested), tested
+    new_rule, default, frozen = (json.loads(each)["outcomes"] for each in runs)
     assert new_rule != default
     for outcomes, words in zip((default, frozen), commands(recipe(1), "ceasefire")[1:], strict=True):
         unedited = python("-m", *words, CEASEFIRE_PLAIN="1")
@@ -172,14 +174,7 @@ def check_quantity(printed: list[str]) -> None:
     assert re.search(r"\b1 passed", tested), tested
 
 
-def check_parameter(printed: list[str]) -> None:
-    _, listed, off, on, tested = printed
-    assert "Wrote docs" in listed
-    assert json.loads(on)["outcomes"]["recorded_per_day"] > json.loads(off)["outcomes"]["recorded_per_day"]
-    assert re.search(r"\b\d+ passed", tested), tested
-
-
-WITH_PARAMETER = 1, 7
+WITH_PARAMETER = 1
 RECIPES = {
     1: check_rule,
     2: check_framework,
@@ -187,7 +182,6 @@ RECIPES = {
     4: check_outcome,
     5: check_party,
     6: check_quantity,
-    7: check_parameter,
 }
 
 
@@ -198,7 +192,7 @@ RECIPES = {
 def test_a_recipe_has_its_documented_effect(
     number: int, compiled: bool, request: pytest.FixtureRequest
 ) -> None:
-    folder = request.getfixturevalue("with_parameter" if number in WITH_PARAMETER else "changed")
+    folder = request.getfixturevalue("with_parameter" if number == WITH_PARAMETER else "changed")
     RECIPES[number](list(follow(number, folder, compiled)))
 
 
