@@ -1,13 +1,19 @@
-"""Show a cease-fire in Mesa's SolaraViz with custom components: ``solara run examples/mesa_page.py``."""
+"""Show a cease-fire in Mesa's SolaraViz with custom components.
+
+Run ``solara run examples/mesa_page.py --no-check-version``. Without that option, Solara first asks PyPI for updates.
+"""
 
 import pandas as pd
 import solara
 from mesa.visualization import Slider, SolaraViz, make_plot_component
 
 from ceasefire import CeasefireModel
+from ceasefire.page.dashboard.solara_server import protect
 from ceasefire.page.mesa import CONTROLS, OPENING, Layout, chart, clocks, front
 
 __all__ = ["Layout", "Page"]  # Solara looks for these names
+
+protect()  # without it, Solara serves anybody and contacts its makers
 
 
 def activity_counts(model):

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from ceasefire.commands.options import check_installed
 from environment.errors import BadInput
+from environment.support.platforms import has_display
 
 if TYPE_CHECKING:
     from ceasefire.page.server.gate import AccessRules
@@ -40,7 +41,7 @@ def app_command(
     if url is not None:
         raise BadInput("--url", url, "only together with --export")
     from ceasefire.page.server.routes import application
-    from ceasefire.page.server.serving import access_rules, has_display, listen, serve
+    from ceasefire.page.server.serving import access_rules, listen, serve
 
     show = has_display() if show is None else show
     rules = access_rules(host, names, sessions, keep)

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import socket
 import threading
-import time
 
 import pytest
 import uvicorn
@@ -13,16 +12,9 @@ import uvicorn
 from ceasefire.page.server import routes
 from ceasefire.page.server.queues import WAITING
 from ceasefire.page.server.serving import access_rules, listen
-from tests.support.page_server import PATIENCE, ask
+from tests.support.page_server import PATIENCE, ask, wait_until
 
 pytestmark = pytest.mark.slow
-
-
-def wait_until(condition):
-    limit = time.monotonic() + PATIENCE
-    while not condition():
-        assert time.monotonic() < limit
-        time.sleep(0.02)
 
 
 def test_abandoned_requests_are_neither_counted_nor_run(tmp_path, monkeypatch):
@@ -40,7 +32,8 @@ def test_abandoned_requests_are_neither_counted_nor_run(tmp_path, monkeypatch):
     monkeypatch.setattr(routes, "Visitors", Observed)
     monkeypatch.setattr(routes.Model, "begin", lambda model: vars(model).update(endpoints=endpoints))
     endpoints = {"slow": routes.Endpoint(slow, slow=True)}
-    application = routes.application(tmp_path, access_rules("127.0.0.1", []))
+    rules = access_rules("127.0.0.1")
+    application = routes.application(tmp_path, rules)
     server = uvicorn.Server(uvicorn.Config(application, log_config=None, ws="none"))
     with listen("127.0.0.1", 0) as listener:
         port = listener.getsockname()[1]
@@ -48,7 +41,8 @@ def test_abandoned_requests_are_neither_counted_nor_run(tmp_path, monkeypatch):
         thread.start()
         try:
             wait_until(lambda: server.started)
-            cookie = ask(port).cookie
+            cookie = ask(port, f"/?token={rules.token}").cookie
+            cookie += "; " + ask(port, "/", f"Cookie: {cookie}").cookie
 
             def send(link, pending):
                 body = json.dumps({"link": link})

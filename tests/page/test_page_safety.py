@@ -4,20 +4,34 @@ from __future__ import annotations
 
 import asyncio
 import json
-import sys
+import os
+import socket
 import time
 from collections.abc import Coroutine, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
+from urllib.parse import urlsplit
+from urllib.request import url2pathname
 
 import pytest
 
 from ceasefire.page.server.gate import AccessRules
 from ceasefire.page.server.queues import SECONDS, WAITING, Line, RequestRefused, Visitors
-from ceasefire.page.server.serving import CannotListen, access_rules, listen
-from tests.support.page_server import PATIENCE, ROOT, Answer, Served, free_port, running, socket_headers
+from ceasefire.page.server.serving import CannotListen, access_rules, listen, print_address
+from tests.support.page_server import (
+    PATIENCE,
+    ROOT,
+    Answer,
+    Served,
+    ask,
+    free_port,
+    running,
+    socket_headers,
+    solara_run,
+    wait_until,
+)
 
 SOCKET = "/jupyter/api/kernels/8f9c8f3a-ec25-484d-8b12-0520c9253a62/channels?session_id=x"
 REFUSED, FULL = 403, 503
@@ -26,15 +40,30 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")
-def solara_run(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Served]:
-    """Serve the dashboard with ``solara run app.py``."""
-    words = [str(Path(sys.executable).parent / "solara"), "run", str(ROOT / "app.py"), "--no-open"]
-    words += ["--no-check-version", "--host", "127.0.0.1"]
-    with running(tmp_path_factory.mktemp("solara"), command=words, port=free_port()) as found:
+def example(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Served]:
+    """Serve the example of a dashboard as its docstring says, and let Solara open a browser."""
+    folder, words = tmp_path_factory.mktemp("solara"), solara_run(ROOT / "examples" / "mesa_page.py")
+    with running(folder, command=words, port=free_port(), env=with_own_browser(folder)) as found:
         yield found
 
 
-@pytest.fixture(params=["served", "solara_run"])
+def with_own_browser(folder: Path) -> dict[str, str]:
+    """Return an environment whose home is `folder`, and whose browser notes its arguments there."""
+    browser = folder / "browser"
+    browser.write_text('#!/bin/sh\necho "$@" > "$HOME/opened"\n', "utf-8")
+    browser.chmod(0o700)
+    cache = os.environ.get("XDG_CACHE_HOME", str(Path.home() / ".cache"))
+    return os.environ | {"HOME": str(folder), "XDG_CACHE_HOME": cache, "BROWSER": str(browser)}
+
+
+def opened_by(server: Served) -> str:
+    """Wait until a server has started the browser of `with_own_browser`, and return that browser's arguments."""
+    file = server.folder / "opened"
+    wait_until(lambda: file.exists() and file.stat().st_size)
+    return file.read_text("utf-8").strip()
+
+
+@pytest.fixture(params=["served", "example"])
 def server(request: pytest.FixtureRequest) -> Served:
     """Return the web app's server and the dashboard's server in turn."""
     found: Served = request.getfixturevalue(request.param)
@@ -55,6 +84,121 @@ def wait_for_model(server: Served) -> None:
     while not json.loads(question(server, "status").text)["ready"]:
         assert time.monotonic() < limit, server.errors
         time.sleep(0.2)
+
+
+def test_the_browser_opens_the_example_through_a_private_file(example: Served, browser: Any) -> None:
+    with browser.new_page() as page:
+        requested = []
+        page.on("request", lambda request: requested.append(request.url))
+        page.goto(opened_by(example), wait_until="commit")
+        page.get_by_text("Tiers of the response").wait_for(timeout=1000 * PATIENCE)
+        assert page.url == example.address
+    assert {urlsplit(url).hostname for url in requested} <= {"127.0.0.1", None}
+
+
+@pytest.mark.skipif(os.name != "posix", reason="needs POSIX permissions")
+def test_a_new_user_opens_two_servers_and_follows_links(
+    served: Served, context: Any, watched: Any, tmp_path: Path
+) -> None:
+    page = context.new_page()
+    page.set_default_timeout(1000 * PATIENCE)
+
+    def follow(link: str) -> None:
+        page.goto("about:blank")
+        page.set_content(f'<a href="{link}">link</a>')
+        page.click("a")
+
+    with running(tmp_path, "--open", env=with_own_browser(tmp_path)) as server:
+        opened = opened_by(server)
+        file = Path(url2pathname(urlsplit(opened).path))
+        assert opened.startswith("file:") and server.token not in opened
+        assert file.parent.stat().st_mode & 0o077 == 0
+        page.goto(opened, wait_until="commit")
+        page.wait_for_selector("html[data-ready]")
+        assert page.url == server.address
+        wait_until(lambda: not file.parent.exists())
+        watched.requests.remove(opened)
+
+        follow(served.address)
+        page.get_by_text("This server needs its token").wait_for()
+        watched.errors.clear()
+        follow(f"{served.printed}#ask")
+        page.wait_for_selector("html[data-ready]")
+        for each in (server, served):
+            follow(f"{each.address}#ask")
+            page.wait_for_selector("html[data-ready]")
+            page.locator("[data-share]:visible").first.click()
+            assert page.input_value("#sharing input").startswith(f"{each.address}#")
+            assert each.token not in page.content() + page.evaluate("document.cookie")
+
+
+def test_nothing_is_served_without_the_token(server: Served) -> None:
+    name = server.cookie.partition("=")[0]
+    paths = [
+        "/",
+        "/page/",
+        "/main.js",
+        "/results/x/report/report.html",
+        "/readyz",
+        "/static/assets/style.css",
+    ]
+    for query, cookie in [
+        ("", "a=b"),
+        ("?token=", f"{name}="),
+        ("?token=%C3%A9", f"{name}={server.token[:-1]}"),
+    ]:
+        for path in paths:
+            assert ask(server.port, path + query, f"Cookie: {cookie}").status == REFUSED
+        headers = socket_headers(server.base, f"Cookie: {cookie}")
+        assert ask(server.port, SOCKET + query, *headers).status == REFUSED
+    refusal = ask(server.port, "/api/status", f"Origin: {server.base}", "Content-Length: 0", method="POST")
+    assert refusal.status == REFUSED and "token" in json.loads(refusal.text)["error"]
+
+
+def test_the_dashboards_websocket_opens_with_the_cookie(example: Served) -> None:
+    assert example.ask(SOCKET, *socket_headers(example.base)).status == 101
+
+
+def test_a_token_leaves_the_address_of_any_page(server: Served) -> None:
+    for path in ("/", "/exercise.html", "//other.example/"):
+        greeting = ask(server.port, f"{path}?token={server.token}&view=talks")
+        assert (greeting.status, greeting["location"]) == (303, f"{server.base}{path}?view=talks")
+    assert server.ask("/?token=of-an-earlier-start")["location"] == server.address
+
+
+def test_servers_behind_forwarded_ports_keep_their_own_cookies(served: Served) -> None:
+    hosts = ("localhost:1", "localhost:2")
+    one, other = (ask(served.port, f"/?token={served.token}", host=host).cookie for host in hosts)
+    assert one.partition("=")[0] != other.partition("=")[0]
+    assert ask(served.port, "/", f"Cookie: {one}", host=hosts[0]).status == 200
+
+
+def test_the_downloaded_pages_have_no_token(served: Served) -> None:
+    download = served.ask("/ceasefire.html")
+    assert download.status == 200 and served.token not in download.text
+
+
+def test_a_connection_that_breaks_during_a_request_is_dropped_quietly(server: Served) -> None:
+    path = "/page/api/status" if "solara" in server.folder.name else "/api/status"
+    before, lines = (
+        server.errors,
+        [f"Host: 127.0.0.1:{server.port}", f"Origin: {server.base}", f"Cookie: {server.cookie}"],
+    )
+    with socket.create_connection(("127.0.0.1", server.port), PATIENCE) as link:
+        head = [f"POST {path} HTTP/1.1", *lines, "Content-Length: 2", "Expect: 100-continue", "", ""]
+        link.sendall("\r\n".join(head).encode())
+        assert link.recv(100).startswith(b"HTTP/1.1 100")  # the server now waits for the body
+    assert server.ask().status == 200
+    assert "Traceback" not in server.errors.removeprefix(before)
+
+
+@pytest.mark.parametrize("host", ["Classroom-Laptop", "localhost", "", "0.0.0.0", "::", "::1", "[::1]"])
+def test_the_printed_address_names_an_allowed_host(host: str) -> None:
+    rules = access_rules(host)
+    printed = urlsplit(print_address(host, 8765, rules))
+    assert printed.netloc.removesuffix(":8765") in rules.names and printed.query == f"token={rules.token}"
+    assert printed.hostname in ("classroom-laptop", "localhost", "127.0.0.1", "::1")
+    assert len(rules.token) > 40 and rules.token != access_rules(host).token
 
 
 def test_the_page_is_served_to_this_machine(server: Served) -> None:
@@ -79,12 +223,14 @@ def test_another_origin_is_refused(server: Served, origin: str) -> None:
 
 
 def test_another_site_is_refused(server: Served) -> None:
-    assert server.ask("/", "Sec-Fetch-Site: cross-site").status == REFUSED
+    for site in ("cross-site", "same-site"):
+        for use, status in [("script", REFUSED), ("iframe", REFUSED), ("empty", REFUSED), ("document", 200)]:
+            assert server.ask("/", f"Sec-Fetch-Site: {site}", f"Sec-Fetch-Dest: {use}").status == status
     assert server.ask("/", "Sec-Fetch-Site: none").status == 200
 
 
-def test_websockets_and_api_requests_need_an_origin(served: Served, solara_run: Served) -> None:
-    assert solara_run.ask(SOCKET, *socket_headers(None)).status == REFUSED
+def test_websockets_and_api_requests_need_an_origin(served: Served, example: Served) -> None:
+    assert example.ask(SOCKET, *socket_headers(None)).status == REFUSED
     assert served.ask("/api/status", "Content-Length: 0", method="POST").status == REFUSED
 
 
@@ -122,16 +268,11 @@ def test_api_requests_with_file_paths_or_bad_values_are_rejected(served: Served,
     assert question(served, "nothing").status == 404
 
 
-def test_a_server_on_all_interfaces_needs_the_token(tmp_path: Path) -> None:
+def test_a_server_on_all_interfaces_warns_and_answers_to_its_allowed_names(tmp_path: Path) -> None:
     with running(tmp_path, "--host", "0.0.0.0", "--allow-host", "page.example") as server:
-        assert "other machines" in server.errors and "token=" in server.address
-        assert server.ask().status == REFUSED
-        assert server.ask("/?token=wrong").status == REFUSED
-        greeting = server.ask("/" + server.address.rpartition("/")[2])
-        assert greeting.status == 303 and greeting["location"] == "/"
-        assert server.ask("/?view=talks").status == REFUSED
-        assert server.ask(f"/{server.address.rpartition('/')[2]}&view=talks")["location"] == "/?view=talks"
-        assert server.ask("/", f"Cookie: {greeting.cookie}", host="page.example").status == 200
+        assert "other machines" in server.errors
+        assert ask(server.port).status == REFUSED
+        assert server.ask(host=f"page.example:{server.port}").status == 200
 
 
 class Clock:
@@ -205,4 +346,4 @@ def test_an_invalid_allowed_host_is_rejected(name: str) -> None:
     with pytest.raises(Exception, match="--allow-host"):
         access_rules("127.0.0.1", [name])
     with suppress(ValueError):
-        assert access_rules("127.0.0.1", ["Page.example:80"]).names == {"page.example"}
+        assert access_rules("127.0.0.1", ["Page.example:80"]).names == {"127.0.0.1", "page.example"}

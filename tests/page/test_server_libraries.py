@@ -23,11 +23,14 @@ def test_an_ipv6_host_header_is_understood(host, status):
         "type": "http",
         "method": "GET",
         "path": "/",
-        "headers": [(b"host", host)],
+        "query_string": b"",
+        "headers": [(b"host", host), (b"cookie", b"ceasefire-token-8765=secret")],
         "server": ("::1", 8765),
     }
     with ThreadPoolExecutor(1) as thread:  # after a browser test, the main thread has an event loop
-        thread.submit(asyncio.run, Gate(PlainTextResponse("ok"), AccessRules())(request, None, send)).result()
+        thread.submit(
+            asyncio.run, Gate(PlainTextResponse("ok"), AccessRules(token="secret"))(request, None, send)
+        ).result()
     assert sent[0]["status"] == status
 
 

@@ -2,8 +2,6 @@
 
 import html
 import re
-import sys
-from pathlib import Path
 
 import ipyvuetify
 import pytest
@@ -16,7 +14,7 @@ from ceasefire.page.tools.negotiation import talks
 from experiments.talks.engine import unvalued
 from experiments.talks.setting import resolve_talks
 from tests.support.browsers import PATIENCE
-from tests.support.page_server import ROOT, free_port, running
+from tests.support.page_server import ROOT, free_port, running, solara_run
 
 
 def test_each_step_is_one_round_of_the_negotiation_that_the_command_gives():
@@ -85,8 +83,7 @@ def open_talks(context, address):
 
 @pytest.mark.long
 def test_the_talks_open_in_a_tab_of_their_own_and_the_cease_fire_keeps_its_settings(context, tmp_path):
-    words = [str(Path(sys.executable).parent / "solara"), "run", str(ROOT / "app.py")]
-    words += ["--production", "--no-open", "--no-check-version", "--host", "127.0.0.1"]
+    words = [*solara_run(ROOT / "app.py"), "--no-open"]
     with running(tmp_path, command=words, port=free_port()) as server:
         page, tab = open_talks(context, server.address)
         page.get_by_role("button", name="❚❚").click()

@@ -9,7 +9,10 @@ from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from threading import Thread
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
+from unittest.mock import patch
+
+from tests.support.page_server import RUNNING
 
 if TYPE_CHECKING:
     from playwright.sync_api import Browser, Page
@@ -38,7 +41,7 @@ class NoBrowser(Exception):
 
 @contextmanager
 def launched() -> Iterator[Browser]:
-    """Start a headless browser.
+    """Start a headless browser. Its pages `goto` a running server as if they had opened its printed address before.
 
     Raises
     ------
@@ -48,9 +51,20 @@ def launched() -> Iterator[Browser]:
     path = next(filter(None, map(shutil.which, NAMES)), None)
     if path is None:
         raise NoBrowser(MISSING)
-    from playwright.sync_api import sync_playwright
+    from playwright.sync_api import Page, sync_playwright
 
-    with sync_playwright() as driver:
+    usual = Page.goto
+
+    def goto(page: Page, url: str, **options: Any) -> Any:
+        for server in RUNNING:
+            if url.startswith(server.address) and "token=" not in url:
+                name, _, value = server.cookie.partition("=")
+                page.context.add_cookies(
+                    [{"name": name, "value": value, "url": server.address, "httpOnly": True}]
+                )
+        return usual(page, url, **options)
+
+    with sync_playwright() as driver, patch.object(Page, "goto", goto):
         found = driver.chromium.launch(executable_path=path, args=list(WORDS))
         try:
             yield found

@@ -8,9 +8,10 @@ import socket
 import subprocess
 import sys
 import time
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
+from functools import cached_property
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -18,6 +19,8 @@ from uuid import uuid4
 ROOT = Path(__file__).resolve().parents[2]
 PATIENCE = 120.0  # seconds that anything may take; a cold machine compiles first
 COMMAND = (sys.executable, "-m", "ceasefire", "app", "--no-open")
+RUNNING: list[Served] = []
+"""The servers whose cookies `tests.support.browsers.launched` gives to a page that visits them."""
 
 
 @dataclass
@@ -28,15 +31,30 @@ class Served:
     ----------
     process
         Its process.
-    address
-        The page's address as it was printed.
+    printed
+        The page's address as it was printed, with its token.
     folder
         A folder of its own, with ``out``, ``err`` and ``results`` in it.
     """
 
     process: subprocess.Popen[bytes]
-    address: str
+    printed: str
     folder: Path
+
+    @property
+    def address(self) -> str:
+        """The page's address as a link has it, without the token."""
+        return self.printed.partition("?")[0]
+
+    @property
+    def token(self) -> str:
+        """The secret in the printed address."""
+        return self.printed.partition("?token=")[2]
+
+    @cached_property
+    def cookie(self) -> str:
+        """The cookie that a visit to the printed address leaves."""
+        return ask(self.port, f"/?token={self.token}").cookie
 
     @property
     def port(self) -> int:
@@ -45,7 +63,7 @@ class Served:
 
     @property
     def base(self) -> str:
-        """The page's address without a token."""
+        """The page's origin."""
         return f"http://127.0.0.1:{self.port}"
 
     @property
@@ -53,9 +71,23 @@ class Served:
         """The server's standard error output so far."""
         return (self.folder / "err").read_text(encoding="utf-8")
 
-    def ask(self, *args: Any, **options: Any) -> Answer:
-        """Send a raw request to this server."""
-        return ask(self.port, *args, **options)
+    def ask(self, path: str = "/", *headers: str, **options: Any) -> Answer:
+        """Send a raw request to this server, with the token's cookie beside any others."""
+        cookies = [line.removeprefix("Cookie: ") for line in headers if line.startswith("Cookie: ")]
+        others = [line for line in headers if not line.startswith("Cookie: ")]
+        return ask(self.port, path, *others, f"Cookie: {'; '.join([self.cookie, *cookies])}", **options)
+
+
+def solara_run(page: Path) -> list[str]:
+    """Return the command with which Solara's own server shows a page."""
+    return [
+        str(Path(sys.executable).parent / "solara"),
+        "run",
+        str(page),
+        "--no-check-version",
+        "--host",
+        "127.0.0.1",
+    ]
 
 
 @contextmanager
@@ -88,22 +120,32 @@ def running(
         whole += ["--results", str(folder / "results")]
     with (folder / "out").open("wb") as out, (folder / "err").open("wb") as err:
         process = subprocess.Popen(whole, stdout=out, stderr=err, cwd=folder, env=env, start_new_session=True)
-    try:
-        yield Served(process, _address(process, folder, port), folder)
-    finally:
-        stop(process)
+    with ExitStack() as ending:
+        ending.callback(stop, process)
+        server = Served(process, _address(process, folder), folder)
+        RUNNING.append(server)
+        ending.callback(RUNNING.remove, server)
+        yield server
 
 
-def _address(process: subprocess.Popen[bytes], folder: Path, port: int | None) -> str:
+def _address(process: subprocess.Popen[bytes], folder: Path) -> str:
     limit = time.monotonic() + PATIENCE
     while time.monotonic() < limit:
-        found = re.findall(r"http://\S+:\d+/?\S*", (folder / "out").read_text(encoding="utf-8"))
+        found = re.findall(r"http://\S+:\d+/\?token=\S+", (folder / "out").read_text(encoding="utf-8"))
         said = found[0] if found else ""
         if said and _answers(int(re.findall(r":(\d+)", said)[0])):
-            return said if "/" in said.removeprefix("http://") else said + "/"
+            return said
         assert process.poll() is None, f"the server ended: {(folder / 'err').read_text(encoding='utf-8')}"
         time.sleep(0.05)
     raise AssertionError("the server did not begin to listen")
+
+
+def wait_until(condition: Callable[[], object]) -> None:
+    """Wait until a condition holds, and fail if it never does."""
+    limit = time.monotonic() + PATIENCE
+    while not condition():
+        assert time.monotonic() < limit
+        time.sleep(0.02)
 
 
 def _answers(port: int) -> bool:

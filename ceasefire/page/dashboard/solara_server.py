@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import warnings
+import webbrowser
 from pathlib import Path
 from typing import Any
 
@@ -14,9 +15,9 @@ from starlette.responses import PlainTextResponse
 from starlette.routing import Mount
 from starlette.staticfiles import StaticFiles
 
-from ceasefire.page.server.gate import AccessRules, Gate, is_loopback
+from ceasefire.page.server.gate import AccessRules, Gate
 from ceasefire.page.server.routes import application as pages
-from ceasefire.page.server.serving import access_rules, print_address
+from ceasefire.page.server.serving import access_rules, open_browser, print_address
 
 POLICY = (
     "default-src 'self' 'unsafe-inline' 'unsafe-eval'; img-src 'self' data: blob:; font-src 'self' data:; "
@@ -98,23 +99,13 @@ def configure(keep: float) -> None:
     reload.reloader.watcher = reload.WatcherDummy([], reload.reloader._on_change)
 
 
-def install(rules: AccessRules | None = None, results: Path = Path("results")) -> Any:
-    """Add the Host, Origin and token checks to Solara's application and return it. Repeated calls change nothing.
+def _install(results: Path, rules: AccessRules) -> Any:
+    """Add the Host, Origin and token checks to Solara's application and return it.
 
     Solara builds its middleware stack at startup, before it loads ``app.py``, so middleware cannot be added in the
     usual way. The finished stack is wrapped instead. No request is accepted before startup completes.
-
-    Parameters
-    ----------
-    rules
-        The access rules. By default they follow from the address on which ``solara run`` listens.
-    results
-        The folder that contains the results folders.
     """
     application: Any = starlette.app
-    if isinstance(application.middleware_stack, Gate):
-        return application
-    rules = rules or _rules_of_solara_run()
     configure(rules.keep)
     inner = application.middleware_stack or application.build_middleware_stack()
     application.middleware_stack = Gate(
@@ -123,16 +114,28 @@ def install(rules: AccessRules | None = None, results: Path = Path("results")) -
     return application
 
 
-def _rules_of_solara_run() -> AccessRules:
-    """Return the access rules for ``solara run``, which require a token if other machines can connect."""
-    host = os.environ.get("SERVER_NAME", "localhost")
+def protect() -> None:
+    """Give the page that ``solara run`` serves the dashboard's token and checks, and print its address.
+
+    Call it at the top level of the page's file. Repeated calls change nothing.
+    """
+    if isinstance(starlette.app.middleware_stack, Gate):
+        return
+    host, port = os.environ.get("SERVER_NAME", "localhost"), int(os.environ.get("SERVER_PORT", "0"))
     rules = access_rules(host)
-    if not is_loopback(host):
-        print_address(host, int(os.environ.get("SERVER_PORT") or 0), rules)
-    return rules
+    _install(Path("results"), rules)
+    address, usual = print_address(host, port, rules), webbrowser.open
+
+    def open_with_token(url: str, new: int = 0, autoraise: bool = True) -> bool:
+        if url != f"http://{host}:{port}":
+            return usual(url, new, autoraise)
+        open_browser(address, rules)
+        return True
+
+    webbrowser.open = open_with_token  # Solara is about to open its own address, which lacks the token
 
 
 def application(results: Path, rules: AccessRules) -> Any:
     """Return the ASGI application of the Mesa dashboard, for `page.server.serving.serve`."""
     solara_app.apps["__default__"] = solara_app.AppScript("ceasefire.page.mesa")
-    return install(rules, results)
+    return _install(results, rules)

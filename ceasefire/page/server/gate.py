@@ -7,17 +7,25 @@ from __future__ import annotations
 
 import hmac
 import ipaddress
-from dataclasses import dataclass
+import secrets
+import threading
+from contextlib import suppress
+from dataclasses import dataclass, field
 from typing import Any
 
 from starlette.datastructures import MutableHeaders
 from starlette.middleware.trustedhost import TrustedHostMiddleware
-from starlette.requests import HTTPConnection
-from starlette.responses import PlainTextResponse, RedirectResponse, Response
+from starlette.requests import ClientDisconnect, HTTPConnection
+from starlette.responses import JSONResponse, PlainTextResponse, RedirectResponse, Response
 
 READING = ("GET", "HEAD")
 OWN_SITES = ("same-origin", "none")
 """Values of Sec-Fetch-Site for the page's own requests and for an address that the user typed."""
+COOKIE_SECONDS = 30 * 24 * 3600
+NO_TOKEN = (
+    "This server needs its token, which changes at every start. "
+    "Open the full address that it printed in the terminal, then try again."
+)
 UNUSED = (
     "accelerometer",
     "camera",
@@ -56,18 +64,21 @@ class AccessRules:
     ----------
     names
         Host names of the server, in addition to the address that it listens on.
-    token
-        Secret that visitors must present; empty if only local connections are accepted.
     sessions
         Maximum number of visitors who use the model at once.
     keep
         Seconds after a visitor's last request during which the visitor counts towards that limit.
+    token
+        Secret that every visitor must present.
+    presented
+        Set once a visitor has presented the token.
     """
 
     names: frozenset[str] = frozenset()
-    token: str = ""
     sessions: int = 32
     keep: float = 60.0
+    token: str = field(default_factory=lambda: secrets.token_urlsafe(32), repr=False)
+    presented: threading.Event = field(default_factory=threading.Event)
 
 
 def is_loopback(host: str) -> bool:
@@ -121,7 +132,8 @@ class Gate:
         hosts = {url_host(address), *self.rules.names}
         hosts |= {"127.0.0.1", "localhost", "[::1]"} if is_loopback(address) else set()
         known = TrustedHostMiddleware(self._authorise, sorted(hosts), www_redirect=False)
-        await known(scope, receive, guarded)
+        with suppress(ClientDisconnect):
+            await known(scope, receive, guarded)
 
     async def _authorise(self, scope: Any, receive: Any, send: Any) -> None:
         """Check the origin and token of a request whose Host header has been accepted."""
@@ -130,37 +142,47 @@ class Gate:
         await (answer or self.app)(scope, receive, send)
 
     def _check_token(self, connection: HTTPConnection) -> Response | None:
-        """Return a 403 response, a redirect that stores a valid token in a cookie, or None to let the request pass."""
-        address, port = connection.scope.get("server") or ("", 0)
-        token, name = self.rules.token, f"ceasefire-token-{port}"  # cookies are shared across ports
-        if not token:
-            words = "This server accepts only local connections. To allow others, use `ceasefire app --host`."
-            return None if is_loopback(address) else PlainTextResponse(words, 403)
-        tokens = connection.query_params.getlist("token")
-        if tokens and connection.url.path == "/" and len(tokens) == 1 and _same(token, tokens[0]):
-            query = connection.url.remove_query_params("token").query
-            redirect = RedirectResponse(f"/?{query}" if query else "/", 303)
-            redirect.set_cookie(name, token, httponly=True, samesite="strict")
-            return redirect
-        if not tokens and _same(token, connection.cookies.get(name, "")):
+        """Return a 403 response, a redirect that moves the token from the address to a cookie, or None."""
+        token, name = self.rules.token, cookie_name("token", connection)
+        in_address = connection.query_params.get("token") if _is_reading(connection) else None
+        if not (_same(token, in_address or "") or _same(token, connection.cookies.get(name, ""))):
+            return _refusal(connection, NO_TOKEN)
+        if in_address is None:
             return None
-        return PlainTextResponse(
-            "Access needs a token. Open the full address that `ceasefire app` printed.", 403
-        )
+        self.rules.presented.set()
+        redirect = RedirectResponse(connection.url.remove_query_params("token"), 303)
+        # A browser withholds a strict cookie after a link or a redirect from another page, such as our private file.
+        redirect.set_cookie(name, token, COOKIE_SECONDS, httponly=True, samesite="lax")
+        return redirect
+
+
+def cookie_name(purpose: str, connection: HTTPConnection) -> str:
+    """Return a cookie's name, with the port that the browser sees, since the ports of a host share their cookies."""
+    return f"ceasefire-{purpose}-{connection.url.port or 80}"
 
 
 def _check_origin(connection: HTTPConnection) -> Response | None:
-    """Return a 403 response if a request comes from another site or lacks a required Origin, otherwise None."""
-    headers, scope = connection.headers, connection.scope
-    origins, sites = headers.getlist("origin"), headers.getlist("sec-fetch-site")
-    must = scope["type"] == "websocket" or scope["method"] not in READING
+    """Return a 403 response if a request lacks a required Origin, or if another site sent it other than as a link."""
+    headers = connection.headers
     own = f"http://{headers['host'].lower()}"
-    if len(origins) > 1 or (must and not origins) or (origins and origins[0] != own):
-        return PlainTextResponse("Requests from other websites are not allowed.", 403)
-    if len(sites) > 1 or (sites and sites[0] not in OWN_SITES):
-        words = "Links from other websites are blocked. Type this page's address into the address bar."
-        return PlainTextResponse(words, 403)
-    return None
+    if _is_reading(connection):
+        is_link = headers.get("sec-fetch-dest") == "document"
+        has_own_origin = headers.getlist("origin") in ([], [own])
+    else:
+        is_link = False
+        has_own_origin = headers.getlist("origin") == [own]
+    if has_own_origin and (is_link or headers.get("sec-fetch-site", "none") in OWN_SITES):
+        return None
+    return _refusal(connection, "Requests from other websites are not allowed.")
+
+
+def _is_reading(connection: HTTPConnection) -> bool:
+    return connection.scope.get("method") in READING
+
+
+def _refusal(connection: HTTPConnection, words: str) -> Response:
+    """Return a 403 response, as text for a person or in the form in which the web app shows errors."""
+    return PlainTextResponse(words, 403) if _is_reading(connection) else JSONResponse({"error": words}, 403)
 
 
 def _same(token: str, other: str) -> bool:

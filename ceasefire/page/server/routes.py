@@ -32,7 +32,7 @@ from ceasefire.page.document import (
     single_file,
     stored,
 )
-from ceasefire.page.server.gate import AccessRules, Gate
+from ceasefire.page.server.gate import AccessRules, Gate, cookie_name
 from ceasefire.page.server.queues import Line, RequestRefused, Visitors, while_connected
 from ceasefire.page.theme import style_sheet
 from ceasefire.page.tools import folder_list
@@ -133,14 +133,9 @@ def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[
     }
 
 
-def cookie_name(scope: Any) -> str:
-    """Return the name of the session cookie. It includes the port, because browsers share cookies across ports."""
-    return f"ceasefire-visitor-{scope['server'][1]}"
-
-
 def visitor_of(request: Request) -> str:
     """Return the visitor's session id, or an empty string if the request has no valid session cookie."""
-    cookie = request.cookies.get(cookie_name(request.scope), "")
+    cookie = request.cookies.get(cookie_name("visitor", request), "")
     return cookie if COOKIE.fullmatch(cookie) else ""
 
 
@@ -246,7 +241,7 @@ def _with_session(request: Request, page: str) -> Response:
     """Serve a page, and set the session cookie that the API requires."""
     answer = HTMLResponse(page)
     if not visitor_of(request):
-        answer.set_cookie(cookie_name(request.scope), str(uuid4()), httponly=True, samesite="strict")
+        answer.set_cookie(cookie_name("visitor", request), str(uuid4()), httponly=True, samesite="lax")
     return answer
 
 

@@ -4,24 +4,29 @@ from __future__ import annotations
 
 import contextlib
 import errno
+import html
 import re
-import secrets
 import socket
 import sys
+import tempfile
 import threading
 import webbrowser
 from collections.abc import Sequence
+from pathlib import Path
 from typing import Any
 
 from ceasefire.page.server.gate import AccessRules, is_loopback, url_host
 from environment.errors import BadInput, CeasefireError
-from environment.support.platforms import has_display as has_display
 from environment.support.platforms import reserve_address
 
 USUAL_PORT, PORTS = 8765, 20
 BACKLOG = 128
 CONNECTIONS = 512
-NAME = re.compile(r"([A-Za-z0-9.-]{1,253}|\[[0-9A-Fa-f:.]{2,45}\])(?::[0-9]{1,5})?")
+NAME = re.compile(r"([A-Za-z0-9_.-]{1,253}|\[[0-9A-Fa-f:.]{2,45}\])(?::[0-9]{1,5})?")
+EVERYWHERE = {"": "127.0.0.1", "0.0.0.0": "127.0.0.1", "::": "::1"}
+"""The hosts that stand for all of a machine's addresses, each with the address that reaches it from this machine."""
+BROWSER_SECONDS = 120
+"""How long the private file waits for a browser."""
 
 
 class CannotListen(CeasefireError):
@@ -79,7 +84,7 @@ def _open_socket(host: str, port: int) -> socket.socket:
 
 
 def access_rules(host: str, names: Sequence[str] = (), sessions: int = 32, keep: float = 60.0) -> AccessRules:
-    """Return a server's access rules, with a new random token if other machines can reach it.
+    """Return a server's access rules, with a new random token.
 
     Parameters
     ----------
@@ -95,15 +100,22 @@ def access_rules(host: str, names: Sequence[str] = (), sessions: int = 32, keep:
     BadInput
         If one of `names` is not a valid host name.
     """
-    allowed = set()
+    allowed = {_own_name(host)}
     for name in names:
         match = NAME.fullmatch(name)
         if match is None:
             words = "a name or an address, with or without :PORT; no * and no http://"
             raise BadInput("--allow-host", name, words)
         allowed.add(match[1].lower())
-    token = "" if is_loopback(host) else secrets.token_urlsafe(32)
-    return AccessRules(frozenset(allowed), token, sessions, keep)
+    return AccessRules(frozenset(allowed), sessions, keep)
+
+
+def _own_name(host: str) -> str:
+    """Return the name under which this machine's browser finds a server that listens on a host."""
+    name = url_host(EVERYWHERE.get(host.strip("[]"), host)).lower()
+    if NAME.fullmatch(name) is None:
+        raise BadInput("--host", host, "a name or an address, without a port; no * and no http://")
+    return name
 
 
 def serve(app: Any, listener: socket.socket, host: str, rules: AccessRules, show: bool, **more: Any) -> None:
@@ -145,29 +157,43 @@ def serve(app: Any, listener: socket.socket, host: str, rules: AccessRules, show
             if self.started:
                 address = print_address(host, listener.getsockname()[1], rules)
                 if show:
-                    threading.Thread(target=_open, args=[address], daemon=True).start()
+                    open_browser(address, rules)
 
     Server(uvicorn.Config(app, **(settings | more))).run(sockets=[listener])
 
 
 def print_address(host: str, port: int, rules: AccessRules) -> str:
-    """Print and return the server's URL, with a warning if other machines can reach it."""
-    everywhere = host.strip("[]") in ("0.0.0.0", "::", "")
-    address = f"http://{url_host('127.0.0.1' if everywhere else host)}:{port}/"
-    if rules.token:
-        address += f"?token={rules.token}"
-        other = f" From another machine, put this machine's address in place of 127.0.0.1 (port {port})."
-        print(
+    """Print and return the server's URL with its token, with a warning if other machines can reach it."""
+    address = f"http://{_own_name(host)}:{port}/?token={rules.token}"
+    if not is_loopback(host):
+        warning = (
             "warning: other machines can reach this page. Anyone who has the address and its token can run models here "
             "and read the results folders. Traffic is not encrypted, so the token is visible on the network."
-            + other
-            * everywhere,
-            file=sys.stderr,
         )
+        if host.strip("[]") in EVERYWHERE:
+            warning += f" From another machine, put this machine's address in place of {_own_name(host)}."
+        print(warning, file=sys.stderr)
     print(address, flush=True)
     return address
 
 
-def _open(address: str) -> None:
-    with contextlib.suppress(webbrowser.Error):
-        webbrowser.open(address)
+def open_browser(address: str, rules: AccessRules) -> None:
+    """Open an address through a private file that redirects to it, since all users can see a browser's arguments.
+
+    The file is deleted once the token has been presented. It is in the home folder, because a browser that is
+    installed as a snap, as on Ubuntu, can read neither the temporary folder nor hidden ones.
+    """
+
+    def offer() -> None:
+        with (
+            contextlib.suppress(OSError),  # the printed address still opens
+            tempfile.TemporaryDirectory(prefix="ceasefire-", dir=Path.home()) as private,
+        ):
+            link, file = html.escape(address), Path(private, "open.html")
+            page = f'<meta http-equiv="refresh" content="0; url={link}"><a href="{link}">Open Ceasefire</a>'
+            file.write_bytes(page.encode())
+            # Some browsers return only when they are closed.
+            threading.Thread(target=webbrowser.open, args=[file.as_uri()], daemon=True).start()
+            rules.presented.wait(BROWSER_SECONDS)
+
+    threading.Thread(target=offer, daemon=True).start()

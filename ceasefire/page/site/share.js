@@ -6,7 +6,7 @@ import { $, all, files, latest, make, save } from "./dom.js";
 function advice(isFolder) {
   const here = !location.protocol.startsWith("http") || /^(localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname);
   if (files) return here ? ["This address works on this machine only. Put the page on a web host, or send its file and the part of the address from # on."] : [];
-  const reach = here ? "This address works on this machine only." : "This address works while the server runs, for those who have opened it with its token.";
+  const reach = here ? "This address works on this machine only, in a browser that has opened the server with its token." : "This address works while the server runs, for those who have opened it with its token.";
   if (isFolder) return [`${reach} To send an answer to anybody else, use its memo, which has the table and the chart.`];
   return [`${reach} To send the view to anybody else, download it: the file opens in any browser. For a web host, `,
     make("code", {}, "ceasefire app --export FOLDER"), " writes the page as files."];
