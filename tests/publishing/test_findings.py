@@ -354,7 +354,7 @@ def test_a_second_seed_repeats_every_case_of_its_study(name):
     assert all(first.settings_at(row) == second.settings_at(row) for row in rows)
 
 
-@pytest.mark.parametrize("name", ["joint-fast", "fast-partners"])
+@pytest.mark.parametrize("name", ["joint-fast", "fast-partners", "fast-partners-same-motives"])
 def test_the_fast_partners_among_varied_assumptions_have_the_default_speed(name):
     settings = load_study(ROOT / "paper" / f"{name}.toml").settings
     assert values_of(resolve(settings=settings)) == values_of(resolve())

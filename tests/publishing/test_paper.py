@@ -148,7 +148,7 @@ def home(tmp_path_factory):
         shutil.copy(SOURCES.parent / "docs/findings/estimates" / answers_file(name), folder / name)
     (folder / "validation" / "other-ceasefires.csv").write_text(OTHER_CEASEFIRES, encoding="utf-8")
     shutil.copy(SOURCES.parent / "docs/findings/estimates/enforcers.csv", folder / "validation")
-    for name in VARIED_TERMS.values():
+    for name in (*VARIED_TERMS.values(), "choices"):
         (folder / name).mkdir()
         shutil.copy(
             SOURCES.parent / f"docs/findings/estimates/{name}.csv",
@@ -528,7 +528,6 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
         "page/treaty.png",
         "reliability.png",
         "page/states.png",
-        "page/levers.png",
         "page/pressure.png",
     ]
     assert all(
@@ -627,7 +626,7 @@ SMALL_STUDIES = {
 
 
 @pytest.mark.usefixtures("unrendered")
-@pytest.mark.parametrize("name", [name for name in FINDINGS if name not in SMALL_STUDIES])
+@pytest.mark.parametrize("name", [name for name in FINDINGS if name not in (*SMALL_STUDIES, "choice")])
 def test_the_code_of_a_finding_prints_its_numbers(name, built, results, tmp_path, monkeypatch):
     monkeypatch.setattr(sweep, "run_rounds", run_here)
     folders = {each.source: results.folder(study) for study, each in results.plan.studies.items()}
@@ -652,6 +651,16 @@ def test_the_code_for_sampled_studies_and_for_talks_prints_their_numbers(name, s
     results = PaperResults(load_plan(), tmp_path)
     swept = dict(small_sweep(results, step) for step in stored)
     assert not_printed(FINDINGS[name], registry(other_numbers(results)), sweep=swept.get) == []
+
+
+@pytest.mark.long
+def test_the_code_for_the_choice_prints_its_numbers(tmp_path):
+    results = PaperResults(load_plan(), tmp_path)
+    options = {"troops": [22_500, 60_000], "framework.deployment.on_line": [False, True]}
+    chosen = ceasefire.design(options, runs=200, draws=0, out=results.folder("choices"), workers=1)
+    assert chosen.settings is not None
+    numbers = registry(other_numbers(results))
+    assert not_printed(FINDINGS["choice"], numbers, design={"choices": chosen}.get) == []
 
 
 def small_sweep(results, stored):

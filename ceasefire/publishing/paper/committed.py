@@ -30,6 +30,7 @@ from ceasefire.publishing.paper.plan import (
 from ceasefire.publishing.paper.step_keys import cited_digest, step_key
 from environment.engine.sources import ROOT
 from environment.support.toml_files import read_toml
+from experiments.designs.option_studies import CHOICES
 from experiments.versioning.outdated import PROSE
 
 FOLDER = ROOT / "docs" / "findings" / "estimates"
@@ -87,6 +88,7 @@ class CommittedEstimates(PaperResults):
         """Return the path of a step's main table."""
         is_named_after_step = name in self.plan.studies or name in (
             *VARIED_ASSUMPTIONS,
+            CHOICES,
             CONTRIBUTION_DRIVERS,
             PRESSURE,
             *PRESSURE_CHECKS,

@@ -20,6 +20,7 @@ from environment.engine.sources import ROOT
 from environment.errors import BadInput
 from environment.support.platforms import shell_join, shell_quote
 from environment.support.toml_files import read_toml
+from experiments.designs.option_studies import CHOICES
 from experiments.designs.study import (
     DEFAULT_SEED,
     NESTED,
@@ -52,7 +53,7 @@ JOINT_CASES = tuple(
     for case in ("plan", "fast", "slow", "typical", "timely", "in-war", "empty", "underrated", "by-tier")
 )
 """The steps that repeat the cases of the study "variants" with all other assumptions varied."""
-VARIED_ASSUMPTIONS = (ALL_ASSUMPTIONS, "fast-partners", *JOINT_CASES)
+VARIED_ASSUMPTIONS = (ALL_ASSUMPTIONS, "fast-partners", "fast-partners-same-motives", *JOINT_CASES)
 """The studies that vary all assumptions, or all but one or two."""
 OTHERS = (
     VALIDATION,
@@ -61,6 +62,7 @@ OTHERS = (
     PRESSURE,
     *PRESSURE_CHECKS,
     *VARIED_TERMS.values(),
+    CHOICES,
     CONTRIBUTION_DRIVERS,
     *VARIED_ASSUMPTIONS,
     LEARNING,

@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
+from analysis.estimation.goal import USUAL_LIMITS
 from analysis.evidence import enforcers, other_ceasefires, pattern_runs, patterns, signs
 from ceasefire.publishing.paper.plan import LEARNING, SIGNS, VALIDATION, PaperResults, study_file
 from environment.support.platforms import shell_split
 from environment.support.toml_files import read_toml
 from experiments.designs.assumption_studies import assumption_ranges
+from experiments.designs.option_studies import USUAL_DRAWS, study_of_options
 from experiments.designs.study import DEFAULT_SEED, load_study
 from experiments.settings.scenario import resolve, without_partners, without_response
 from experiments.versioning.model_record import digest_of
@@ -32,6 +34,9 @@ def step_key(results: PaperResults, name: str, probe: str | None = None) -> Key:
         scenarios = describe_study(load_study(study_file(words[1].removeprefix("paper/"))))
     elif words[0] == "compare":
         scenarios = [describe(resolve()), assumption_ranges()]
+    elif words[0] == "design":
+        options = study_of_options(load_study(study_file(words[1])))
+        scenarios = [describe_study(options), USUAL_LIMITS, USUAL_DRAWS, assumption_ranges()]
     else:
         scenarios = SCENARIOS[name]()
     command = results.plan.other_results[name].command
@@ -78,4 +83,4 @@ SCENARIOS: Mapping[str, Callable[[], Any]] = {
     SIGNS: _directional_tests,
     LEARNING: _learning,
 }
-"""For each step that is neither a sweep nor a comparison, a function that describes what it simulates."""
+"""For each step that is not a sweep, a comparison or a choice, a function that describes what it simulates."""

@@ -11,11 +11,12 @@ from analysis.wording.named_numbers import NamedEstimate, name_of, number
 from ceasefire.publishing.paper.plan import PaperResults
 
 MONTE_CARLO = ("monte_carlo_low_95", "monte_carlo_high_95")
+RANGE = ("low_90", "high_90")
 OVER_SETS = "change in one-year survival, over sets of assumptions"
 SHARE = "share of sets of assumptions with a {} in one-year survival"
 ROWS = {
     "mean": (OVER_SETS, MONTE_CARLO),
-    "range": (OVER_SETS, ("low_90", "high_90")),
+    "range": (OVER_SETS, RANGE),
     "gains": (SHARE.format("gain"), MONTE_CARLO),
     "losses": (SHARE.format("loss"), MONTE_CARLO),
 }
