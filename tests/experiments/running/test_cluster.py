@@ -101,6 +101,17 @@ def test_a_cluster_runs_a_class_whose_file_it_lacks(tmp_path, two):
 
 
 @pytest.mark.long
+@pytest.mark.usefixtures("unrendered")
+def test_a_cluster_makes_the_same_choice(tmp_path, two):
+    question = ("--vary", "troops=22500,60000", "--limit", "war_risk=50%")
+    words = ("design", *question, "--runs", "40", "--days", "60", "--draws", "0", "--out")
+    printed(*words, str(tmp_path / "far"), "--cluster", two.address)
+    printed(*words, str(tmp_path / "here"), "--workers", "1")
+    for name in ("answer.csv", "choice.toml"):
+        assert (tmp_path / "far" / name).read_bytes() == (tmp_path / "here" / name).read_bytes()
+
+
+@pytest.mark.long
 def test_the_habits_of_users_agents_give_the_same_outcomes_on_a_cluster(tmp_path, two):
     from tests.support.habits import SAMPLE, as_files, as_objects, assert_sweep_agrees
 
