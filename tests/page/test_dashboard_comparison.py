@@ -13,12 +13,13 @@ from ceasefire.page.dashboard.comparison import example_heading, timelines
 from ceasefire.page.dashboard.introduction import introduction
 from ceasefire.page.dashboard.odds import odds
 from ceasefire.page.dashboard.timeline import Attack, Response, Timeline, draw_timeline, run_to_timeline
-from ceasefire.page.dashboard.visitor import RELIABILITY, STANCE, visitor_model
-from ceasefire.page.mesa import CONTROLS, OPENING, _opening
+from ceasefire.page.dashboard.visitor import KEPT_STANCE, RELIABILITY
+from ceasefire.page.mesa import CONTROLS, OPENING
 from environment.log import Event, record
 from environment.model import CeasefireModel
 from environment.narration.choice_words import reason_phrases
 from environment.rules.draws import HOUR
+from tests.support.dashboard import visitor_model
 
 
 def text_of(html):
@@ -58,17 +59,17 @@ def test_no_state_is_said_to_use_force():
 
 
 def test_a_second_timeline_appears_with_other_settings_and_marks_an_averted_attack():
-    model, _ = _opening()
+    model = visitor_model(OPENING)
     assert timelines(model).count('class="timeline"') == 1 and "twice" not in example_heading(model)
-    model.choose(RELIABILITY, 0.6)
+    model = model.after_choice(RELIABILITY, 0.6)
     assert timelines(model).count('class="timeline"') == 2 and "twice" in example_heading(model)
     assert model.own_timeline().avoided(model.opening_timeline()) and model.time == 0
     assert timelines(model).count("attack averted") == 1
 
 
 def test_both_timelines_mark_the_day_that_is_played():
-    model, _ = _opening()
-    model.choose(RELIABILITY, 0.6)
+    model = visitor_model(OPENING)
+    model = model.after_choice(RELIABILITY, 0.6)
     assert "today" not in timelines(model)
     model.run_until(73 * 24)
     assert timelines(model).count('class="today" style="left:20.00%"') == 2
@@ -89,30 +90,31 @@ def test_the_introduction_says_who_decides(framework, steps):
 
 
 def test_the_second_timeline_is_the_run_that_is_played_and_the_first_stays():
-    model, _ = _opening()
+    model = visitor_model(OPENING)
     assert model.own_timeline() == model.opening_timeline()
     model.run_until(20 * 24)
-    model.choose(RELIABILITY, 0.9)
+    model = model.after_choice(RELIABILITY, 0.9)
     promised = model.own_timeline()
-    assert "At 90% from day 20" in timelines(model)
+    assert "At 41%, then 90% from day 20" in timelines(model)
     assert run_to_timeline(model) == promised != model.opening_timeline()
     assert len(promised.major_attacks) == model.outcomes()["violations_5"]
     assert model.opening_timeline() == run_to_timeline(CeasefireModel(**OPENING))
 
 
 def test_a_choice_after_the_ending_shows_the_run_that_reset_starts():
-    model, _ = _opening()
+    model = visitor_model(OPENING)
     model.run_to_ending()
-    model.choose(RELIABILITY, 0.8)
+    model = model.after_choice(RELIABILITY, 0.8)
     shown, direct = model.own_timeline(), run_to_timeline(CeasefireModel(**OPENING | {RELIABILITY: 0.8}))
     assert (shown.attacks, shown.responses) == (direct.attacks, direct.responses)
-    assert run_to_timeline(type(model)(**model.given)) == shown
-    assert _opening()[0].reliability == 0.41  # another visitor
+    assert "<b>At 80%</b>" in timelines(model)
 
 
 def test_after_reset_both_timelines_take_the_new_random_numbers_and_the_changes_are_named():
-    first, _ = _opening()
-    model = type(first)(framework="snapback", violator="high", seed="7", replication="3")
+    first = visitor_model(OPENING)
+    model = type(first)(
+        **OPENING | {"framework": "snapback", "violator": "high", "seed": "7", "replication": "3"}
+    )
     assert model.opening_timeline() == run_to_timeline(
         CeasefireModel(**OPENING | {"seed": 7, "replication": 3})
     )
@@ -141,14 +143,14 @@ def test_an_agent_that_raises_ends_its_timeline_and_not_the_dashboard():
                 raise ValueError("<too late>")
             return 0
 
-    model = visitor_model(OPENING, {"russia": Faulty})
-    model.choose(RELIABILITY, 0.6)
+    model = visitor_model(OPENING | {"russia": Faulty})
+    model = model.after_choice(RELIABILITY, 0.6)
     text = timelines(model)
     assert text.count("the run fails") == 2 and "&lt;too late&gt;" in text
 
 
 @pytest.mark.parametrize("framework", CONTROLS["framework"]["values"])
 def test_every_framework_is_introduced_and_compared(framework):
-    model = visitor_model(OPENING | {"framework": framework, "days": 40}, {})
-    model.choose(STANCE, "committed")
+    model = visitor_model(OPENING | {"framework": framework, "days": 40})
+    model = model.after_choice(KEPT_STANCE, "committed")
     assert not re.search(r"\bnan\b|None|[{}]", introduction(model) + odds(model) + timelines(model))

@@ -17,7 +17,7 @@ from ceasefire.page import document
 from ceasefire.page.dashboard import curves, precomputed
 from ceasefire.page.dashboard.comparison import example_heading
 from ceasefire.page.dashboard.odds import odds, sweep_command
-from ceasefire.page.dashboard.visitor import RELIABILITY, STANCE, visitor_model
+from ceasefire.page.dashboard.visitor import INITIAL_STANCE, KEPT_STANCE, RELIABILITY
 from ceasefire.page.estimates import arms_of, compared
 from ceasefire.page.mesa import CONTROLS, OPENING
 from ceasefire.page.replay.opening import opening_replication
@@ -26,6 +26,7 @@ from environment.log import STANCES
 from environment.model import CeasefireModel
 from environment.support.platforms import shell_split
 from tests.support.command_line import printed
+from tests.support.dashboard import visitor_model
 from tests.support.page_server import ROOT
 from tests.support.tiers import long_except
 
@@ -50,11 +51,11 @@ def published(quantity):
 
 def test_the_figures_follow_the_slider_and_are_those_of_the_findings():
     """The findings have other points too, which test the interpolation."""
-    model = visitor_model(OPENING, {})
+    model = visitor_model(OPENING)
     survival, attacks, risk = map(published, ("survival", "major attacks per year", "direct war per year"))
     assert len(survival) > 5
     for reliability in survival:
-        model.choose(RELIABILITY, reliability)
+        model = model.after_choice(RELIABILITY, reliability)
         text = text_of(odds(model))
         assert int(re.search(r"(\d+) of 100", text)[1]) == pytest.approx(100 * survival[reliability], abs=1.5)
         assert float(re.search(r"([\d.]+) major", text)[1]) == pytest.approx(attacks[reliability], abs=0.1)
@@ -67,10 +68,10 @@ def test_the_figures_follow_the_slider_and_are_those_of_the_findings():
 
 @pytest.mark.parametrize("stance", STANCES)
 def test_the_point_lies_on_the_curve_of_the_chosen_stance(stance):
-    model = visitor_model(OPENING, {})
-    model.choose(STANCE, stance)
+    model = visitor_model(OPENING)
+    model = model.after_choice(KEPT_STANCE, stance)
     for reliability in np.random.default_rng(1).integers(0, 101, 5) / 100:
-        model.choose(RELIABILITY, float(reliability))
+        model = model.after_choice(RELIABILITY, float(reliability))
         drawn = odds(model)
         lines = re.findall('points="(.*?)"', drawn)
         marks = re.findall(r'class="own" style="left:(.*?)%;top:(.*?)%', drawn)
@@ -91,18 +92,18 @@ def test_a_firmer_united_states_has_a_higher_curve():
 def test_the_controls_give_the_runs_behind_the_curves(stance):
     runs = arms_of(compared(precomputed.request_of(stance, 0.7), 8))["plan"]
     for replication in range(8):
-        model = visitor_model(OPENING | {"replication": replication}, {})
-        model.choose(RELIABILITY, 0.7)
-        model.choose(STANCE, stance)
+        model = visitor_model(OPENING | {"replication": replication})
+        model = model.after_choice(RELIABILITY, 0.7)
+        model = model.after_choice(KEPT_STANCE, None if stance == "conditional" else stance)
         assert model.run()["violence"] == pytest.approx(runs.column("violence")[replication])
 
 
 def test_the_curves_stay_when_the_united_states_changes_its_stance_by_itself():
-    models = (visitor_model(OPENING | {"replication": number}, {}) for number in range(30))
+    models = (visitor_model(OPENING | {"replication": number}) for number in range(30))
     for model in models:
         before = odds(model)
         model.run_until(200 * 24)
-        if model.united_states.stance != "conditional":
+        if model.parties.responders[model.world.usa].stance != "conditional":
             assert odds(model) == before
             return
     pytest.fail("no stance has changed")
@@ -116,7 +117,7 @@ OTHER_SETTINGS = [
     ({"scenario": "minsk"}, "--scenario minsk"),
     ({"verification.delay_hours": 40}, "--set verification.delay_hours=40"),
     ({"troops": "60k"}, "--set troops=60k"),
-    ({STANCE: "committed"}, "--set us.initial_stance=committed"),
+    ({INITIAL_STANCE: "committed"}, "--set us.initial_stance=committed"),
     ({"russia": "prospect"}, "--set rules.russia=prospect"),
     ({"russia": Quiet}, "test_dashboard_odds.py:Quiet"),
 ]
@@ -125,9 +126,9 @@ OTHER_SETTINGS = [
 @pytest.mark.slow_cases(4)
 @pytest.mark.parametrize(("settings", "option"), OTHER_SETTINGS)
 def test_other_settings_get_a_command_and_none_of_the_plans_numbers(settings, option):
-    first = visitor_model(OPENING, {})
-    for model in (type(first)(**OPENING | settings), visitor_model(OPENING | settings, {})):
-        model.choose(RELIABILITY, 0.6)
+    first = visitor_model(OPENING)
+    for model in (type(first)(**OPENING | settings), visitor_model(OPENING | settings)):
+        model = model.after_choice(RELIABILITY, 0.6)
         text = text_of(odds(model) + example_heading(model))
         assert option in text and "ceasefire sweep --vary reliability=" in text
         assert not re.search(r"of 100|\d%|Ukraine alone", text)
@@ -135,9 +136,9 @@ def test_other_settings_get_a_command_and_none_of_the_plans_numbers(settings, op
 
 @pytest.mark.parametrize("framework", CONTROLS["framework"]["values"])
 def test_the_side_menus_frameworks_and_incentives_link_to_the_same_case_in_ask(framework):
-    model = visitor_model(OPENING | {"framework": framework, "violator": "strongly"}, {})
-    model.choose(RELIABILITY, 0.6)
-    model.choose(STANCE, "committed")
+    model = visitor_model(OPENING | {"framework": framework, "violator": "strongly"})
+    model = model.after_choice(RELIABILITY, 0.6)
+    model = model.after_choice(KEPT_STANCE, "committed")
     shown = odds(model)
     assert not re.search(r"of 100|\d%|ceasefire sweep", text_of(shown))
     link = parse_qs(html.unescape(re.search('href="page/#(.*?)"', shown)[1]))
@@ -149,8 +150,8 @@ def test_the_side_menus_frameworks_and_incentives_link_to_the_same_case_in_ask(f
 def test_a_control_at_its_default_keeps_the_curves_unless_it_fixes_a_calibrated_parameter():
     plan = CeasefireModel(fixed_parameters=True).world.values
     kept, fixed = "verification.delay_hours", "ladder.expanded_attack.loss"
-    assert "of 100" in odds(visitor_model(OPENING | {kept: plan[kept], "seed": 7}, {}))
-    assert "of 100" not in odds(visitor_model(OPENING | {fixed: plan[fixed]}, {}))
+    assert "of 100" in odds(visitor_model(OPENING | {kept: plan[kept], "seed": 7}))
+    assert "of 100" not in odds(visitor_model(OPENING | {fixed: plan[fixed]}))
 
 
 COMBINED = {"framework": "snapback", "violator": "high"}
@@ -159,22 +160,22 @@ COMBINED = {"framework": "snapback", "violator": "high"}
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize("settings", long_except([COMBINED, *(each for each, _ in OTHER_SETTINGS)], COMBINED))
 def test_the_command_runs(settings, tmp_path):
-    model = visitor_model(OPENING | settings | {"days": 20}, {})
-    model.choose(STANCE, "disengaged")
+    model = visitor_model(OPENING | settings | {"days": 20})
+    model = model.after_choice(KEPT_STANCE, "disengaged")
     _, *words = shell_split(sweep_command(model))
     assert "schedule.stance.us.stance=disengaged" in words
     assert "reliab" in printed(*words, "--runs", "4", "--workers", "1", "--out", str(tmp_path / "odds"))
 
 
 def test_the_example_says_how_often_the_endings_differ_only_for_settings_from_day_0():
-    model = visitor_model(OPENING, {})
+    model = visitor_model(OPENING)
     assert "differ" not in example_heading(model) and "picked" in example_heading(model)
-    model.choose(RELIABILITY, 0.6)
+    model = model.after_choice(RELIABILITY, 0.6)
     share = int(re.search(r"differ in (\d+) ±\d of 100 pairs", example_heading(model))[1])
     survival = published("survival")
     assert 100 * (survival[0.6] - survival[0.41]) - 2 <= share < 50
     model.run_until(10 * 24)
-    model.choose(RELIABILITY, 0.9)
+    model = model.after_choice(RELIABILITY, 0.9)
     assert "differ" not in example_heading(model)
 
 

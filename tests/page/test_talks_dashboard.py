@@ -5,15 +5,14 @@ import re
 
 import ipyvuetify
 import pytest
-import solara
 
 import ceasefire
 from ceasefire.page.dashboard.talks import RELIABILITIES, WatchedTalks
-from ceasefire.page.mesa import Page
 from ceasefire.page.tools.negotiation import talks
 from experiments.talks.engine import unvalued
 from experiments.talks.setting import resolve_talks
 from tests.support.browsers import PATIENCE
+from tests.support.dashboard import visited
 from tests.support.page_server import ROOT, free_port, running, solara_run
 
 
@@ -38,7 +37,7 @@ def test_skipping_gives_the_agreement_in_the_web_apps_words():
     model, shown = WatchedTalks(), talks({}, lambda *_: None)
     model.run_to_ending()
     rounds = model.talks.meeting().rounds
-    model.step()  # Mesa's button stays enabled after a skip
+    model.step()  # as the button does, to disable Play
     assert model.talks.meeting().rounds == rounds and shown["agreed"]
     outcome, concessions, _, assumed_effects = shown["answer"]
     paragraphs = [*map(html.unescape, re.findall("<p>(.*?)</p>", model.agreement))]
@@ -52,17 +51,19 @@ def test_skipping_gives_the_agreement_in_the_web_apps_words():
     [("/", "Another cease-fire", "?view=talks"), ("/?view=talks", "Start from round 1", "./")],
 )
 def test_the_address_selects_the_page_and_no_link_replaces_it(address, button, link):
-    @solara.component
-    def App():
-        solara.routing.router_context.provide(solara.routing.Router(address, [solara.Route("/")]))
-        solara.AppLayout(children=[Page()])
+    with visited(address) as visit:
+        links = {each.href: each.target for each in visit.page.find(ipyvuetify.Btn).widgets if each.href}
+        assert links == {link: "_blank", "page/": "_blank"} and visit.button(button)
 
-    _, page = solara.render(App(), handle_error=False)
-    links = {each.href: each.target for each in page.find(ipyvuetify.Btn).widgets if each.href}
-    assert (
-        links == {link: "_blank", "page/": "_blank"} and page.find(ipyvuetify.Btn, children=[button]).widgets
-    )
-    page.close()
+
+@pytest.mark.slow
+def test_a_step_starts_the_opening_talks_again_and_play_is_disabled_after_a_skip():
+    with visited("/?view=talks") as visit:
+        assert not visit.model.running
+        visit.press("Step")
+        assert visit.model.talks.meeting().rounds == 1 and not visit.button("▶").disabled
+        visit.press("Skip to the end")
+        assert not visit.model.running and visit.button("▶").disabled
 
 
 def open_talks(context, address):

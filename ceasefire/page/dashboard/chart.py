@@ -8,14 +8,15 @@ from itertools import groupby
 from weakref import WeakKeyDictionary
 
 from ceasefire.page.dashboard.model import current_hour, ending_words, has_failed
+from ceasefire.page.dashboard.timeline import draw_days
 from ceasefire.page.replay.playback import LEVELS
 from environment.engine.compiled_scenario import SIDES
 from environment.log import OPTIONS, STANCES, Event, Row
 from environment.model import CeasefireModel
 from environment.rules.draws import DAY
 
-WIDE, HIGH, STRIP = 700, 56, 108
-"""Width and height of a plot, and the distance from one to the next."""
+WIDE, HIGH = 700, 60
+"""Width of a plot in the units of its drawing, and its height in pixels."""
 MOST_STEPS = 600
 """Number of steps from which a line is thinned."""
 WAR = 6.0
@@ -108,36 +109,39 @@ def course(model: CeasefireModel) -> str:
     most_choices = max(10.0, *(line.last_value for line in run.choices))
     choices = run.choices if any(line.last_value for line in run.choices) else []
     plots = [
-        ("Most severe violation, from 0 (none) to 5 (a major attack)", *severest, "0", levels),
-        ("Partners’ choices so far", most_choices, f"{most_choices:.0f}", "0", choices),
-        ("Russia’s belief that a deployed tier responds", 1.0, "100%", "0%", list(run.beliefs.values())),
+        ("Most severe violation, from 0 (none) to 5 (a major attack)", *severest, levels),
+        ("Partners’ choices so far", most_choices, f"{most_choices:.0f}", choices),
+        ("Russia’s belief that a deployed tier responds", 1.0, "100%", list(run.beliefs.values())),
     ]
-    plots, svg = [plot for plot in plots if plot[-1]], ""
     marks = sorted({round(WIDE * day / last) for day in run.changes})
-    for k, (title, top, top_label, zero_label, lines) in enumerate(plots):
-        low = HIGH + 24.0 + STRIP * k
-        svg += f'<text class="heading" y="{low - HIGH - 12}">{title}</text>'
-        svg += _axes(low, zero_label, top_label, last_day=last)
-        svg += "".join(f'<path class="change" d="M{x},{low - HIGH - 5} V{low}"/>' for x in marks)
-        if model.over:
-            svg += f'<path class="end" d="M{WIDE * today / last:.1f},{low - HIGH - 5} V{low}"/>'
-        lines = sorted(lines, key=lambda line: line.last_value)
-        ends = [low - max(8, HIGH * line.last_value / top) for line in lines]  # clear of the axis
-        for line, y in zip(lines, _apart(ends, low - HIGH), strict=True):
-            turns = "".join(
-                f"H{WIDE * day / last:.1f}V{low - HIGH * value / top:.1f}" for day, value in line.steps
-            )
-            start, end = low - HIGH * line.steps[0][1] / top, WIDE * today / last
-            svg += f'<path class="line {line.css_class}" d="M0,{start:.1f}{turns}H{end:.1f}"/>'
-            svg += f'<text class="{line.css_class}" x="{end + 7:.0f}" y="{y + 4:.0f}">{line.label}</text>'
-    ending = ending_words(model) if model.over else ""
-    if ending:
-        svg += f'<text class="heading" x="{WIDE + 195}" y="12" text-anchor="end">{ending}</text>'
-    view_box = f"-42 0 {WIDE + 242} {STRIP * len(plots)}"
-    said = " ".join(f"{title}: {'; '.join(line.label for line in lines)}." for title, *_, lines in plots)
-    return f"""<div class="course" role="group" aria-label="The run over time" tabindex="0">
-        <svg class="chart" viewBox="{view_box}" role="img" aria-label="{said} {ending}">{svg}</svg>
-        </div>{_changes_note(run.changes)}"""
+    rules = "".join(f'<path class="change" d="M{x},0V{HIGH}"/>' for x in marks)
+    ending = ""
+    if model.over:
+        rules += f'<path class="end" d="M{WIDE * today / last:.1f},0V{HIGH}"/>'
+        ending = f"<p><b>{ending_words(model)}</b></p>"
+    html = "".join(_plot(*plot, rules, today, last) for plot in plots if plot[-1])
+    return f'<div class="chart">{html}</div>{ending}{_changes_note(run.changes)}'
+
+
+def _plot(
+    title: str, top: float, top_label: str, lines: Sequence[Line], rules: str, today: float, last_day: float
+) -> str:
+    """Return one plot, with the SVG of some upright `rules`. Its labels are HTML, to keep their size at any width."""
+    svg, labels = f'<path class="axis" d="M0,0V{HIGH}H{WIDE}"/>{rules}', ""
+    lines = sorted(lines, key=lambda line: line.last_value)
+    ends = [HIGH - max(8, HIGH * line.last_value / top) for line in lines]  # clear of the axis
+    for line, y in zip(lines, _apart(ends), strict=True):
+        turns = "".join(
+            f"H{WIDE * day / last_day:.1f}V{HIGH * (1 - value / top):.1f}" for day, value in line.steps
+        )
+        start, end = HIGH * (1 - line.steps[0][1] / top), WIDE * today / last_day
+        svg += f'<path class="line {line.css_class}" d="M0,{start:.1f}{turns}H{end:.1f}"/>'
+        place = f"left:{today / last_day:.1%};top:{y:.0f}px"
+        labels = f'<li class="{line.css_class}" style="{place}">{line.label}</li>{labels}'
+    return f"""<h4>{title}</h4><div class="plot"><div aria-hidden="true">
+        <span class="scale">{top_label}</span><span class="scale zero">0</span>
+        <svg viewBox="0 0 {WIDE} {HIGH}" height="{HIGH}" preserveAspectRatio="none">{svg}</svg>
+        {draw_days(last_day)}</div><ul>{labels}</ul></div>"""
 
 
 def _ended_in_war(violations: Line, day: float) -> Line:
@@ -146,18 +150,6 @@ def _ended_in_war(violations: Line, day: float) -> Line:
     line.steps = [*violations.steps, (day, WAR)]
     line.label = f"{violations.css_class.capitalize()}: at war"
     return line
-
-
-def _axes(bottom: float, zero_label: str, top_label: str, last_day: float) -> str:
-    """Return the axes of a plot whose lower edge is at `bottom`, with a label at each end of its values, and days."""
-    svg = f'<path class="axis" d="M-3,{bottom - HIGH} H1 V{bottom} H{WIDE}"/>'
-    for label, y in ((zero_label, bottom), (top_label, bottom - HIGH)):
-        svg += f'<text class="quiet tick" x="-6" y="{y + 4}" text-anchor="end">{label}</text>'
-    interval = next((days for days in (1, 5, 30, 90, 365) if last_day / days <= 10), 1825)
-    for day in range(0, int(last_day) + 1, interval):
-        x = WIDE * day / last_day
-        svg += f'<text class="quiet tick" x="{x:.0f}" y="{bottom + 17}" text-anchor="middle">day {day}</text>'
-    return svg
 
 
 def _changes_note(changes: dict[float, dict[int, str]]) -> str:
@@ -170,9 +162,9 @@ def _changes_note(changes: dict[float, dict[int, str]]) -> str:
     return f"<p>Dashed lines mark changes, most recently: {'; '.join(latest)}.</p>"
 
 
-def _apart(heights: Sequence[float], top: float) -> list[float]:
-    """Return y positions for line labels, given from the lowest up, spaced apart and kept below `top`."""
+def _apart(heights: Sequence[float]) -> list[float]:
+    """Return y positions for line labels, given from the lowest up, spaced apart and kept below the plot's top."""
     found: list[float] = []
     for height in heights:
         found.append(min(height, found[-1] - 14) if found else height)
-    return [max(y, top + 14 * k) for k, y in enumerate(reversed(found))][::-1]
+    return [max(y, 14 * k) for k, y in enumerate(reversed(found))][::-1]

@@ -8,13 +8,13 @@ from typing import Any
 from ceasefire.page.dashboard.curves import ASSUMED_RELIABILITY, ASSUMED_STANCE, level_at, picked_run
 from ceasefire.page.dashboard.model import current_hour
 from ceasefire.page.dashboard.timeline import Timeline, draw_axis, draw_timeline
-from ceasefire.page.dashboard.visitor import RELIABILITY, STANCE, VisitorModel, departures_from_plan
+from ceasefire.page.dashboard.visitor import INITIAL_STANCE, RELIABILITY, VisitorModel, departures_from_plan
 from environment.frameworks.framework import short_title
 from environment.log import STANCES, Event
-from environment.rules.draws import DAY
+from environment.rules.draws import DAY, HOUR
 from environment.support.formatting import format_points
 
-UNCOMPARED = {"seed", "replication", "hours_per_step", RELIABILITY, STANCE}
+UNCOMPARED = {"seed", "replication", "hours_per_step", RELIABILITY, INITIAL_STANCE}
 """The arguments that a timeline's heading does not list as further changes."""
 NAMES = {"violator": "incentive to attack", "fixed_parameters": "fixed parameters"}
 LUCK = "Any one is mostly luck"
@@ -33,12 +33,12 @@ def _differing_endings(model: VisitorModel) -> str:
     is_opening_assumed = model.opening.get(RELIABILITY, ASSUMED_RELIABILITY) == ASSUMED_RELIABILITY
     if model.departures() or departures_from_plan(model.opening) or not is_opening_assumed:
         return ""
-    if any(row.time >= DAY for row in model.own_timeline().changes):
+    if any(row.time for row in model.own_timeline().changes):
         return "Reset applies your settings from day 0."
-    settings = model.shown_settings()
-    if settings == {RELIABILITY: ASSUMED_RELIABILITY, STANCE: ASSUMED_STANCE}:
+    stance, reliability = model.shown_stance(), model.shown_reliability()
+    if (stance, reliability) == (ASSUMED_STANCE, ASSUMED_RELIABILITY):
         return "Move the slider to compare."
-    share = level_at("differing", settings[STANCE], settings[RELIABILITY])
+    share = level_at("differing", stance, reliability)
     margin = max(0.01, (share.high - share.low) / 2)
     return f"<b>Endings differ in {format_points(share.value)} ±{format_points(margin)} of 100 pairs.</b>"
 
@@ -51,14 +51,14 @@ def timelines(model: VisitorModel) -> str:
         draw_timeline(timeline, label, days, timeline.avoided(opening), today)
         for timeline, label in zip((opening, own), _labels(model), strict=False)
     )
-    return f'<div class="timelines">{rows}{draw_axis(days, today)}</div>'
+    return f'<div class="timelines">{rows}{draw_axis(days, today, bool(own.avoided(opening)))}</div>'
 
 
 def _labels(model: VisitorModel) -> list[str]:
     """Return the label of the opening timeline, followed by that of the visitor's unless the two are the same."""
     opening, own = model.opening_timeline(), model.own_timeline()
     opening_settings, further_changes = _settings(model.opening, opening), _further_changes(model)
-    own_settings = [*_settings(model.opening | model.given, own), *further_changes]
+    own_settings = [*_settings(model.own_arguments(), own), *further_changes]
     if further_changes:
         opening_settings.append("opening settings")
     if own_settings == opening_settings:
@@ -67,19 +67,23 @@ def _labels(model: VisitorModel) -> list[str]:
 
 
 def _settings(arguments: Mapping[str, Any], timeline: Timeline) -> list[str]:
-    """Return phrases for a run's latest reliability and any other US stance, with the day of any late change."""
-    phrases = {RELIABILITY: "As assumed"}
-    if isinstance(reliability := arguments.get(RELIABILITY), int | float):
-        phrases[RELIABILITY] = f"At {reliability:.0%}"
-    if arguments.get(STANCE, ASSUMED_STANCE) != ASSUMED_STANCE:
-        phrases[STANCE] = f"US {arguments[STANCE]}"
+    """Return phrases for a run's first reliability and any other US stance, and for every later change of them."""
+    first = arguments.get(RELIABILITY)
+    reliabilities = [f"At {first:.0%}" if isinstance(first, int | float) else "As assumed"]
+    stance = arguments.get(INITIAL_STANCE, ASSUMED_STANCE)
+    stances = [] if stance == ASSUMED_STANCE else [f"US starts {stance}"]
     for row in timeline.changes:
-        since = f" from day {row.time // DAY}" if row.time >= DAY else ""
         if row.event == Event.STANCE_FIXED:
-            phrases[STANCE] = f"US stays {STANCES[int(row.x)]}{since}"
-        else:
-            phrases[RELIABILITY] = f"At {row.x:.0%}{since}"
-    return list(phrases.values())
+            stances.append(f"US stays {STANCES[int(row.x)]}{_since(row.time)}")
+        elif row.actor < 0:  # the whole coalition
+            reliabilities.append(f"then {row.x:.0%}{_since(row.time)}")
+    return reliabilities + stances
+
+
+def _since(time: int) -> str:
+    if time >= DAY:
+        return f" from day {time // DAY}"
+    return f" from hour {time // HOUR}" if time else ""
 
 
 def _further_changes(model: VisitorModel) -> list[str]:

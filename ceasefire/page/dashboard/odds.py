@@ -19,7 +19,7 @@ from ceasefire.page.dashboard.curves import (
     stance_settings,
     ukraine_alone,
 )
-from ceasefire.page.dashboard.visitor import RELIABILITY, STANCE, VisitorModel
+from ceasefire.page.dashboard.visitor import RELIABILITY, VisitorModel
 from environment.frameworks.framework import Framework, shipped
 from environment.frameworks.names import PLAN
 from environment.log import STANCES
@@ -70,8 +70,7 @@ def odds(model: VisitorModel) -> str:
         return f"""<div class="odds-command"><p><b>The odds for your settings are not precomputed.</b> This command
             computes survival; add <code>--quantity major_attacks</code> or <code>--quantity war_risk</code> for the
             others.</p><pre translate="no">{escape(sweep_command(model))}</pre></div>"""
-    settings = model.shown_settings()
-    stance, reliability = settings[STANCE], settings[RELIABILITY]
+    stance, reliability = model.shown_stance(), model.shown_reliability()
     charts = "".join(_chart(chart, stance, reliability) for chart in CHARTS)
     risk = level_at("war_risk", stance, reliability)
     risk_interval = _interval(risk, lambda share: format_points(share, 1))
@@ -145,16 +144,16 @@ def _description(chart: Chart, stance: str, alone: float, assumed: float) -> str
 
 def ask_address(model: VisitorModel) -> str:
     """Return the web app's address for the odds of another framework or incentive; empty for any other departure."""
-    departures, shown = model.departures(), model.shown_settings()
+    departures, reliability = model.departures(), model.shown_reliability()
     is_named = all(isinstance(value, str) for value in departures.values())
     if not departures or not is_named or departures.keys() - {"framework", "violator"}:
         return ""
     framework = stored_framework(departures.pop("framework", PLAN))
     if framework not in shipped():
         return ""
-    settings = departures | stance_settings(shown[STANCE], model.initial_stance)
-    if shown[RELIABILITY] != ASSUMED_RELIABILITY:
-        settings[RELIABILITY] = shown[RELIABILITY]
+    settings = departures | stance_settings(model.shown_stance(), model.initial_stance)
+    if reliability != ASSUMED_RELIABILITY:
+        settings[RELIABILITY] = reliability
     question = json.dumps({"framework": framework, "settings": settings}, separators=(",", ":"))
     return f"page/#{urlencode({'q': 'own', 'own': question})}"
 
@@ -168,9 +167,7 @@ def sweep_command(model: VisitorModel) -> str:
             words += [f"--{option}", str(settings.pop(option))]
     if settings.pop("fixed_parameters", False):
         words.append("--fixed-parameters")
-    stance = model.shown_settings()[STANCE]
-    if stance != model.initial_stance:
-        settings |= stance_settings(stance, model.initial_stance)
+    settings |= stance_settings(model.shown_stance(), model.initial_stance)
     return shell_join([*words, *as_options("--set", _by_setting(settings))])
 
 

@@ -13,7 +13,7 @@ from typing import Any
 import ipyvue
 import solara
 import traitlets
-from mesa.visualization.utils import update_counter
+from mesa.visualization.utils import force_update, update_counter
 from solara.server import kernel_context
 from solara.util import CancelledError
 
@@ -41,8 +41,8 @@ class Echo(ipyvue.VueTemplate):  # type: ignore[misc]  # ipyvue ships no types
 class PacedStep:
     """A replacement for a model's ``step`` that first waits for the browser."""
 
-    def __init__(self, step: Callable[[], None]) -> None:
-        self.step = step
+    def __init__(self, model: CeasefireModel) -> None:
+        self.model, self.step = model, model.step
         self.is_stopped = False
         self._drawn = update_counter.peek()
         self._answered = threading.Condition()
@@ -70,6 +70,8 @@ class PacedStep:
             raise CancelledError  # ends a task of Solara without an error
         with MODEL_LOCK:
             self.step()
+        if not self.model.running:
+            force_update()  # with "Use Threads", Mesa does not draw the last step
 
     def __reduce__(self) -> Any:
         """Give a copy of the model, which nobody draws, its ordinary step."""
@@ -79,7 +81,7 @@ class PacedStep:
 @solara.component
 def pace(model: CeasefireModel) -> None:
     """Make a model's steps wait for the browser while this component is shown."""
-    paced = solara.use_memo(lambda: PacedStep(model.step), [model])
+    paced = solara.use_memo(lambda: PacedStep(model), [model])
     latest = solara.use_ref(paced)
     latest.current = paced
 

@@ -10,8 +10,8 @@ from typing import Any
 import mesa
 import reacton
 import solara
-from mesa.visualization import Slider, SolaraViz
-from mesa.visualization.utils import force_update, update_counter
+from mesa.visualization import Slider
+from mesa.visualization.utils import update_counter
 
 from analysis.charts.frame import house_style, rendered
 from analysis.talks.answer import answer_sentences, terms_rows, without_given_guarantee
@@ -19,7 +19,7 @@ from analysis.talks.demands import Demands
 from analysis.talks.demands_chart import demands_figure
 from ceasefire.page.dashboard.model import MODEL_LOCK
 from ceasefire.page.dashboard.pace import pace
-from ceasefire.page.dashboard.side_menu import reset
+from ceasefire.page.dashboard.side_menu import Menu, dashboard, initial_values, press
 from environment.support.plain_values import whole_number
 from environment.talks.parameters import schema
 from experiments.talks.course import first_talks
@@ -55,8 +55,10 @@ CONTROLS: dict[str, Any] = {
 class WatchedTalks(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
     """The first attempt of ``ceasefire talks``, after its first proposal.
 
-    It is built from plain values, so that Mesa's Reset can build it again.
+    It is built from the plain values of the `CONTROLS`.
     """
+
+    is_preview = False  # whether these are the finished talks with which the page opens
 
     def __init__(
         self,
@@ -126,7 +128,7 @@ def negotiation(model: WatchedTalks) -> None:
 
     def skip() -> None:
         model.run_to_ending()
-        force_update()
+        press(page, "Step")  # draws the ending, and disables Play
 
     with solara.Div(classes=["ceasefire", "negotiation"]):
         with solara.Div(classes=["toolbar"]):
@@ -134,11 +136,12 @@ def negotiation(model: WatchedTalks) -> None:
             if model.running:
                 solara.Button("Skip to the end", on_click=skip, small=True)
             else:
-                solara.Button("Start from round 1", on_click=partial(reset, page), small=True)
+                solara.Button("Start from round 1", on_click=partial(press, page, "Reset"), small=True)
         solara.HTML(unsafe_innerHTML=status, classes=["status"], attributes={"role": "status"})
         source = f"data:image/svg+xml;base64,{b64encode(chart).decode()}"
         solara.HTML("img", style={"width": "100%"}, attributes={"src": source, "alt": finding})
-    pace(model)
+    if not model.is_preview:
+        pace(model)
 
 
 def _proposal_words(demands: Demands) -> str:
@@ -147,14 +150,16 @@ def _proposal_words(demands: Demands) -> str:
     return f"In round {demands.meeting.rounds}, the United States proposes: {demands.latest_proposal()}."
 
 
-def _finished_talks() -> WatchedTalks:
-    model = WatchedTalks()
+def _opening() -> Menu:
+    """Return a menu with finished talks, whose next step starts them again."""
+    menu = Menu(WatchedTalks, CONTROLS, initial_values(CONTROLS, {}))
+    model = menu.model.peek()
     model.run_to_ending()
-    return model
+    model.step, model.is_preview = menu.restart, True
+    return menu
 
 
 @solara.component
 def talks_page() -> None:
     """Show a finished negotiation with Mesa's controls, with a separate model for each visitor."""
-    model = solara.use_memo(_finished_talks, [])
-    SolaraViz(model, components=[negotiation], model_params=CONTROLS, name="Talks")
+    dashboard(solara.use_memo(_opening, []), [negotiation], "Talks")

@@ -35,6 +35,7 @@ def with_tip(html: str, name: str, tip: str) -> str:
     tip_id = f"tip-{name.replace(' ', '-')}"
     return f"""<div class="tile" tabindex="0" role="group" aria-label="{name}" aria-describedby="{tip_id}"
         onkeydown="this.nextElementSibling.hidden = event.key == 'Escape'"
+        onfocus="this.nextElementSibling.scrollIntoView({{block: 'nearest'}})"
         onblur="this.nextElementSibling.hidden = false">{html}</div>
         <p class="tip" id="{tip_id}" role="tooltip">{tip}</p>"""
 

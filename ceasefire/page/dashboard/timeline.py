@@ -152,39 +152,34 @@ def draw_timeline(
     svg += strokes("asked", ((each.day, full) for each in timeline.responses), 2 * LANE)
     shares = ((each.day, full * each.responding / each.asked) for each in timeline.responses)
     svg += strokes("responding", shares, 2 * LANE)
-    svg += strokes(
-        "change", ((row.time / DAY, 2 * LANE) for row in timeline.changes if row.time >= DAY), 2 * LANE
-    )
+    svg += strokes("change", ((row.time / DAY, 2 * LANE) for row in timeline.changes if row.time), 2 * LANE)
     end = timeline.last_day / days
     svg += f'<path class="axis" d="M0,{LANE}H{WIDE * end:.1f}M0,{2 * LANE}H{WIDE * end:.1f}"/>'
     war = f'<div class="war" style="left:{end:.2%}">War</div>' if timeline.is_war else ""
-    labels = _avoided_marks(avoided, days)
+    outlines = "".join(f'<i class="avoided" style="left:{attack.day / days:.2%}"></i>' for attack in avoided)
     played = f'<i class="today" style="left:{today / days:.2%}"></i>' if today else ""
     return f"""<div class="timeline"><p class="outcome"><b>{escape(settings)}</b> {escape(timeline.ending)}</p>
         <div class="lanes" role="img" aria-label="{timeline.summary()}"><span class="russia">Russia</span>
         <span class="partners">Partners</span><div class="plot">
         <svg viewBox="0 0 {WIDE} {2 * LANE}" height="{2 * LANE}" preserveAspectRatio="none">{svg}</svg>
-        {labels}{war}{played}</div></div></div>"""
+        {outlines}{war}{played}</div></div></div>"""
 
 
-def _avoided_marks(avoided: Sequence[Attack], days: float) -> str:
-    """Return a dashed outline for each avoided attack. Only the last has words, so that none overlap."""
-    html = ""
-    for attack in avoided:
-        css_class = "avoided early" if attack.day < days / 2 else "avoided"
-        words = "<b>attack averted</b>" if attack is avoided[-1] else ""
-        html += f'<i class="{css_class}" style="left:{attack.day / days:.2%}">{words}</i>'
-    return html
-
-
-def draw_axis(days: float, today: float = 0.0) -> str:
-    """Return the HTML of the days and the key that the timelines share."""
-    interval = next((each for each in (1, 5, 10, 30, 120, 365) if days / each <= 5), 1825)
+def draw_days(days: float) -> str:
+    """Return the HTML of an axis of days, with few enough labels for a phone."""
+    interval = next((each for each in (1, 2, 5, 10, 30, 60, 120, 365) if days / each <= 5), 1825)
     ticks = "".join(
         f'<span style="left:{day / days:.2%}">{day or "day 0"}</span>'
         for day in range(0, int(days) + 1, interval)
     )
+    return f'<div class="days">{ticks}</div>'
+
+
+def draw_axis(days: float, today: float, has_avoided: bool) -> str:
+    """Return the HTML of the days and the key that the timelines share."""
     key = "".join(f'<li><i class="{kind}"></i>{words}</li>' for kind, words in KEY.items())
+    if has_avoided:
+        key += '<li><i class="avoided"></i>attack averted</li>'
     if today:
         key += f'<li class="played"><i></i>day {int(today)}</li>'
-    return f'<div aria-hidden="true"><div class="days">{ticks}</div><ul class="key">{key}</ul></div>'
+    return f'<div aria-hidden="true">{draw_days(days)}<ul class="key">{key}</ul></div>'

@@ -1,22 +1,26 @@
-"""One visitor's model in the Mesa dashboard, whose reliability and US stance outlast Mesa's Reset."""
+"""One visitor's model in the Mesa dashboard, whose reliability and US stance can be changed at any time."""
 
 from __future__ import annotations
 
 import copy
-from collections.abc import Mapping
+import logging
+from collections.abc import Callable, Mapping
 from typing import Any, ClassVar
 from weakref import WeakKeyDictionary
 
+from ceasefire.page.dashboard.curves import stance_settings
 from ceasefire.page.dashboard.model import MODEL_LOCK, DashboardModel
 from ceasefire.page.dashboard.timeline import Timeline, run_to_timeline
+from environment.engine import what_ifs
 from environment.frameworks.names import PLAN
 from environment.model import CeasefireModel
 from environment.parameters import defaults
 from experiments.settings.plain_names import CALIBRATED, plain_framework
 from experiments.uncertainty.parameter_sets import ordered_draws
 
-RELIABILITY, STANCE = "reliability", "us.initial_stance"
-"""The keys of the two settings that a visitor changes above the timelines."""
+RELIABILITY, KEPT_STANCE = "reliability", "kept_stance"
+"""The two arguments of a `VisitorModel` that a visitor changes above the timelines."""
+INITIAL_STANCE = "us.initial_stance"
 RUN_ARGUMENTS = {"seed", "rng", "replication", "hours_per_step", "keep_log", "heartbeat"}
 """The arguments that select or pace a run, and leave its odds as they are."""
 PLAN_ARGUMENTS = {
@@ -48,65 +52,97 @@ def _keeps_curves(key: str, value: object) -> bool:
 class VisitorModel(DashboardModel):
     """A model that knows the timelines of the opening settings and of its own run.
 
-    Reset calls a model's class with the values of Mesa's controls. `visitor_model` therefore gives each visitor a
-    subclass, which keeps everything else.
+    Parameters
+    ----------
+    kept_stance : str, optional
+        A stance that the United States keeps from day 0, in place of its initial one.
+    **given
+        The arguments of a `CeasefireModel`.
 
     Attributes
     ----------
     opening : dict
-        The arguments of the visitor's first model.
-    unlisted : dict
-        The arguments that Reset does not pass.
+        The arguments of the visitor's first model, which `visitor_class` sets.
     chosen : dict
-        The visitor's latest reliability and US stance, if any, by their keys.
-    given : dict
-        The arguments of this model.
+        The latest reliability and kept stance that the visitor has chosen since this run began, by their keys.
+    failure : str
+        The error of a user's agent that has stopped this run, if any.
     """
 
     opening: ClassVar[dict[str, Any]]
-    unlisted: ClassVar[dict[str, Any]]
-    chosen: ClassVar[dict[str, Any]]
     _opening_timelines: ClassVar[dict[tuple[int, int], Timeline]]  # by seed and replication
+    _is_changed_after_ending = False
+    failure = ""
 
-    def __init__(self, **arguments: Any) -> None:
-        given = self.unlisted | arguments
-        super().__init__(**given)
-        self.given = given
-        self._chosen_after_ending: dict[str, Any] = {}
-        for key, value in self.chosen.items():
-            self._assign(key, value)
+    def __init__(self, kept_stance: str | None = None, **given: Any) -> None:
+        schedule = stance_settings(kept_stance, given.get(INITIAL_STANCE, "")) if kept_stance else {}
+        arguments: dict[str, Any] = given | schedule
+        super().__init__(**arguments)
+        self.given, self._first_kept_stance = given, kept_stance if schedule else None
+        self.chosen: dict[str, Any] = {}
 
-    @property
-    def united_states(self) -> Any:
-        """The agent of the United States."""
-        return self.parties.responders[self.world.usa]
+    def after_choice(self, key: str, value: Any) -> VisitorModel:
+        """Return the model with another reliability or kept stance from now on. Before the first step, it is a new one.
 
-    def choose(self, key: str, value: object) -> None:
-        """Change the reliability or the US stance from now on, and for the runs that Reset starts."""
+        A kept stance of None stands for the initial stance.
+        """
         with MODEL_LOCK:
-            self.chosen[key] = value
-            if self.over:
-                self._chosen_after_ending[key] = value
+            if not self.time:
+                return self._restarted({key: value})
+            if not self.running:
+                self._is_changed_after_ending = True
+            elif key == RELIABILITY:
+                self.reliability = value
             else:
-                self._assign(key, value)
+                self._keep_stance(value)
+            self.chosen[key] = value
+            return self
 
-    def _assign(self, key: str, value: object) -> None:
-        if key == RELIABILITY:
-            self.reliability = value
-        else:
-            self.united_states.stance = value
+    def _restarted(self, choices: Mapping[str, Any]) -> VisitorModel:
+        return type(self)(**{**self.given, KEPT_STANCE: self._first_kept_stance, **choices})
+
+    def _keep_stance(self, stance: str | None) -> None:
+        """Queue a lasting stance, even one that the United States has by chance, which an assignment would ignore."""
+        assignments, kept = self.assignments, stance or self.initial_stance
+        assignments.set_stance(kept)  # refuses a state that has withdrawn
+        assignments.queued = [each for each in assignments.queued if each.kind != what_ifs.STANCE]
+        if kept != (self._fixed_stance() or self.initial_stance):
+            assignments.queued.append(what_ifs.Change(0, what_ifs.STANCE, (self.world.usa,), kept))
+
+    def _fixed_stance(self) -> object:
+        """Return the stance that the visitor's choices have fixed so far, or None if it still changes at random."""
+        fixed = [each.value for each in self.assignments.scheduled if each.kind == what_ifs.STANCE]
+        return fixed[-1] if fixed else self._first_kept_stance
 
     @property
     def initial_stance(self) -> str:
         """The stance of the United States before any choice of the visitor."""
-        return str(self.world.values[STANCE])
+        return str(self.world.values[INITIAL_STANCE])
 
-    def shown_settings(self) -> dict[str, Any]:
-        """Return the reliability and the US stance that the visitor has set, whatever has happened in the run since."""
-        reliability = self.given.get(RELIABILITY)
-        if not isinstance(reliability, int | float):
-            reliability = self.reliability
-        return {RELIABILITY: reliability, STANCE: self.initial_stance} | self.chosen
+    def would_keep(self, stance: str) -> bool:
+        """Return whether the choice of a stance fixes it. A run cannot go back to random changes once it has begun."""
+        return stance != self.initial_stance or bool(self.time and self.running and self._fixed_stance())
+
+    def shown_reliability(self) -> float:
+        """Return the reliability that the visitor has set, whatever has happened in the run since."""
+        reliability = (self.given | self.chosen).get(RELIABILITY)
+        return float(reliability if isinstance(reliability, int | float) else self.reliability)
+
+    def shown_stance(self) -> str:
+        """Return the US stance that the visitor has set, whatever has happened in the run since."""
+        return str(self.chosen.get(KEPT_STANCE, self._first_kept_stance) or self.initial_stance)
+
+    def attempt(self, advance: Callable[[], object]) -> None:
+        """Call a function that advances the run. If a user's agent raises, stop the run and note the `failure`."""
+        try:
+            advance()
+        except Exception as error:  # Solara would discard the page
+            logging.getLogger(__name__).exception("the run failed")
+            self.failure, self.running = f"{type(error).__name__}: {error}", False
+
+    def _next_step(self) -> None:
+        if self.running:
+            self.attempt(super()._next_step)
 
     def departures(self) -> dict[str, Any]:
         """Return the arguments of this model under which the plan's curves do not apply."""
@@ -120,22 +156,20 @@ class VisitorModel(DashboardModel):
             self._opening_timelines[numbers] = run_to_timeline(model)
         return self._opening_timelines[numbers]
 
+    def own_arguments(self) -> dict[str, Any]:
+        """Return the arguments with which the run of `own_timeline` starts."""
+        return self.given | self.chosen if self._is_changed_after_ending else self.given
+
     def own_timeline(self) -> Timeline:
         """Return the timeline that this run will have or, after a change that came too late, the next run."""
-        changes = [*self.assignments.scheduled, *self.assignments.queued], dict(self._chosen_after_ending)
-        if self not in _OWN_TIMELINES or _OWN_TIMELINES[self][0] != changes:
-            ahead = type(self)(**self.given) if self._chosen_after_ending else copy.deepcopy(self)
-            _OWN_TIMELINES[self] = changes, run_to_timeline(ahead)
+        changes = [*self.assignments.scheduled, *self.assignments.queued], dict(self.chosen)
+        is_next = self._is_changed_after_ending
+        if self not in _OWN_TIMELINES or _OWN_TIMELINES[self][0] != (changes, is_next):
+            ahead = self._restarted(self.chosen) if is_next else copy.deepcopy(self)
+            _OWN_TIMELINES[self] = (changes, is_next), run_to_timeline(ahead)
         return _OWN_TIMELINES[self][1]
 
 
-def visitor_model(opening: Mapping[str, Any], unlisted: Mapping[str, Any]) -> VisitorModel:
-    """Return a new visitor's first model. `unlisted` has the arguments that Mesa's controls do not pass."""
-    kept = {
-        "opening": {**unlisted, **opening},
-        "unlisted": dict(unlisted),
-        "chosen": {},
-        "_opening_timelines": {},
-    }
-    model: VisitorModel = type("DashboardModel", (VisitorModel,), kept)(**opening)
-    return model
+def visitor_class(opening: Mapping[str, Any]) -> type[VisitorModel]:
+    """Return the class of a new visitor's models, given the arguments of the first one."""
+    return type("DashboardModel", (VisitorModel,), {"opening": dict(opening), "_opening_timelines": {}})
