@@ -12,13 +12,12 @@ import pandas as pd
 from pandas.api.types import union_categoricals
 
 from environment.errors import BadInput
+from environment.support.file_limits import MOST_ROWS
 
 CHUNK = 20_000
 """Number of rows read at a time, before unused columns are dropped."""
 TOP = 40
 """Number of rows searched for the header, since titles and notes may precede a table."""
-MOST_ROWS = 5_000_000
-"""Maximum number of rows in an event file; about ten times ACLED's data on Ukraine since 2018."""
 NAMES = {
     "date": ("eventdate", "datestart", "date", "day", "datetime", "datum", "дата"),
     "week": ("week",),

@@ -28,9 +28,10 @@ from analysis.evidence.event_columns import (
     select_columns,
 )
 from analysis.evidence.event_json import read_json
-from analysis.evidence.event_sheets import read_workbook
+from analysis.evidence.event_sheets import check_sheets, read_workbook
 from analysis.evidence.event_stata import read_stata
 from environment.errors import BadInput
+from environment.support.file_limits import MOST_PACKINGS, check_archive, check_unpacked, limited
 from environment.support.formatting import listed
 from environment.support.toml_files import MARKS
 from environment.support.user_files import note_input, user_path
@@ -39,6 +40,7 @@ SAMPLE = 1 << 16
 SPARE = 8
 """Number of empty fields that a CSV row may have after the last column."""
 ENDINGS = (".csv", ".tsv", ".txt", ".json", ".jsonl", ".parquet", ".dta", ".xlsx")
+GZIP, ZIP = b"\x1f\x8b", b"PK\x03\x04"
 STATA = re.compile(rb"<stata_dta>|[\x66-\x73][\x01\x02]\x01")
 JSON = re.compile(r'\s*(\{\s*["}]|\[\s*[{\[\]])')
 
@@ -62,10 +64,10 @@ def read_events_file(path: str | os.PathLike[str]) -> pd.DataFrame:
     where, path = str(path), user_path(path, "file")
     note_input(path)
     try:
-        if path.exists() and not path.is_file():  # a pipe or device could be read for ever
-            raise BadInput("file", path.name, "a file, not a folder or device", where=where)
-        with path.open("rb") as file:
-            return _read(file, where)
+        with limited(path, where=where).open("rb") as file:
+            return _read(file, where, path.stat().st_size)
+    except BadInput:
+        raise
     except UnicodeDecodeError:
         allowed = (
             "text in one encoding (this file mixes encodings, or has an unknown one); save it as CSV in UTF-8"
@@ -92,23 +94,35 @@ def frame_columns(frame: pd.DataFrame | pd.Series[Any]) -> pd.DataFrame:
     return read_frames([frame.to_frame("count") if isinstance(frame, pd.Series) else frame], "frame")
 
 
-def _read(file: IO[bytes], where: str) -> pd.DataFrame:
-    """Detect a file's format from its first bytes, regardless of its name, and return its table."""
+def _read(file: IO[bytes], where: str, size: int, packings: int = 0) -> pd.DataFrame:
+    """Detect a file's format from its first bytes, regardless of its name, and return its table.
+
+    The file lies inside a number of `packings`, of which the outermost has `size` bytes.
+    """
     head = file.read(SAMPLE)
     file.seek(0)
-    if head.startswith(b"\x1f\x8b"):
+    if head.startswith((GZIP, ZIP)) and packings == MOST_PACKINGS:
+        allowed = f"at most {MOST_PACKINGS} compressed files inside one another"
+        raise BadInput("file", "too many levels of compression", allowed, where=where)
+    if head.startswith(GZIP):
         with gzip.open(file) as unpacked:
-            return _read(cast("IO[bytes]", unpacked), where)
-    if head.startswith(b"PK\x03\x04"):
+            while unpacked.read(SAMPLE):  # only reading reveals its size
+                check_unpacked(unpacked.tell(), size, where)
+            unpacked.seek(0)
+            return _read(cast("IO[bytes]", unpacked), where, size, packings + 1)
+    if head.startswith(ZIP):
         with zipfile.ZipFile(file) as packed:
+            check_archive(packed, size, where)
             if not {"[Content_Types].xml", "mimetype"} & set(packed.namelist()):
-                return _read_zip(packed, where)
-    if head.startswith((b"PK\x03\x04", b"\xd0\xcf\x11\xe0")):
+                return _read_zip(packed, where, size, packings + 1)
+            check_sheets(packed, where)
+    if head.startswith((ZIP, b"\xd0\xcf\x11\xe0")):
         return read_workbook(file, where)
     if head.startswith(b"PAR1"):
-        return read_frames(
-            (part.to_pandas() for part in parquet.ParquetFile(file).iter_batches(CHUNK)), where
-        )
+        table = parquet.ParquetFile(file)
+        groups = map(table.metadata.row_group, range(table.num_row_groups))
+        check_unpacked(sum(group.total_byte_size for group in groups), size, where)
+        return read_frames((part.to_pandas() for part in table.iter_batches(CHUNK)), where)
     if STATA.match(head):
         return read_stata(file, where)
     mark, encoding = next((pair for pair in MARKS if head.startswith(pair[0])), (b"", "ascii"))
@@ -124,7 +138,7 @@ def _read(file: IO[bytes], where: str) -> pd.DataFrame:
         return _read_csv(text, head[len(mark) :].decode(encoding, "replace"), where)
 
 
-def _read_zip(packed: zipfile.ZipFile, where: str) -> pd.DataFrame:
+def _read_zip(packed: zipfile.ZipFile, where: str, size: int, packings: int) -> pd.DataFrame:
     """Read the one table in a zip file, and name the other files in a note."""
     names = [entry.filename for entry in packed.infolist() if not entry.is_dir()]
     visible = [name for name in names if not Path(name).name.startswith(".")]
@@ -133,7 +147,7 @@ def _read_zip(packed: zipfile.ZipFile, where: str) -> pd.DataFrame:
     if len(tables) != 1:
         raise BadInput("file", f"{len(tables)} tables", "a zip file with one table", where=where)
     with packed.open(tables[0]) as part:
-        table = _read(part, where)
+        table = _read(part, where, size, packings)
     if others := [repr(name) for name in visible if name != tables[0]]:
         note = f"read {tables[0]!r} from the zip file and left out {listed(others)}"
         table.attrs["notes"] = [note, *table.attrs.get("notes", ())]

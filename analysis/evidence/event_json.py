@@ -16,6 +16,7 @@ from numpy.typing import NDArray
 
 from analysis.evidence.event_columns import DATES, known_columns, read_frames
 from environment.errors import BadInput
+from environment.support.file_limits import parsed
 
 type Record = Mapping[Any, Any]
 
@@ -79,7 +80,7 @@ def read_json(text: str, where: str) -> pd.DataFrame:
     BadInput
         If one of the replies is an error, or if there are no records with dates.
     """
-    values = list(_values(text))
+    values = list(_flattened(parsed(lambda: list(_values(text)), where)))
     if not any(isinstance(value, dict) for value in values):
         raise _no_records("no records", where)
     pages: list[Page] = []
@@ -112,11 +113,11 @@ def _no_records(received: str, where: str) -> BadInput:
 
 
 def _values(text: str) -> Iterator[Any]:
-    """Yield the JSON values that follow one another in a text, with lists replaced by their items."""
+    """Yield the JSON values that follow one another in a text."""
     decoder, end = json.JSONDecoder(), 0
     while found := VISIBLE.search(text, end):
         value, end = decoder.raw_decode(text, found.start())
-        yield from _flattened(value)
+        yield value
 
 
 def _flattened(value: Any) -> Iterator[Any]:

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import itertools
+import re
+import zipfile
 from collections.abc import Iterator, Mapping
 from typing import IO, Any
 
@@ -12,7 +14,30 @@ import pandas as pd
 from analysis.evidence.event_cells import parse_dates
 from analysis.evidence.event_columns import CHUNK, TOP, find_header, join_parts, no_dates_error
 from environment.errors import BadInput
+from environment.support.file_limits import MOST_CELLS
 from environment.support.formatting import listed
+
+FILLED_COLUMNS = re.compile(rb' r="([A-Z]{2,3})\d+"[^>]{0,99}+(?<!/)>')
+"""Finds the columns from AA onwards of an Excel sheet's cells, except those that have only a format."""
+FILLED_ROWS = re.compile(rb' r="[A-Z]+(\d+)"[^>]{0,99}+(?<!/)>')
+EXCEL_ROWS = 1 << 20
+
+
+def check_sheets(book: zipfile.ZipFile, where: str) -> None:
+    """Raise `BadInput` if a sheet spans too many cells. Calamine would end the process for lack of memory."""
+    for name in book.namelist():
+        if "worksheets/" in name and name.endswith(".xml"):
+            sheet = book.read(name)
+            letters = max(
+                set(FILLED_COLUMNS.findall(sheet)), key=lambda each: (len(each), each), default=b"Z"
+            )
+            width = sum((letter - ord("@")) * 26**place for place, letter in enumerate(reversed(letters)))
+            if width * EXCEL_ROWS <= MOST_CELLS:
+                continue
+            height = max(int(row[1]) for row in FILLED_ROWS.finditer(sheet))
+            if width * height > MOST_CELLS:
+                allowed = f"at most {MOST_CELLS:,} cells, including empty ones; delete any stray cells"
+                raise BadInput("sheet", f"cells up to {letters.decode()}{height}", allowed, where=where)
 
 
 def read_workbook(file: IO[bytes], where: str) -> pd.DataFrame:

@@ -31,6 +31,7 @@ from environment.errors import BadInput
 from environment.frameworks.names import PLAN
 from environment.log import Event
 from environment.rules.draws import DAY
+from environment.support.file_limits import DOCUMENT, read_json
 from environment.support.formatting import listed
 from experiments.compiled import run
 from experiments.settings.scenario import resolve
@@ -231,9 +232,11 @@ def stored(path: Path = LATEST) -> Prediction:
         If the file is not a prediction or has been edited.
     """
     try:
-        prediction: Prediction = json.loads(path.read_text("utf-8-sig"))
+        prediction: Prediction = read_json(path, DOCUMENT)
         if prediction["digest"] == digest(prediction):
             return prediction
+    except BadInput:
+        raise
     except (OSError, ValueError, KeyError, TypeError):
         pass
     versions = listed([*map(str, REGISTERED)], "or")

@@ -17,6 +17,7 @@ from typing import Any
 
 from analysis.estimation.estimates import Estimate
 from environment.errors import BadInput
+from environment.support.file_limits import read_json
 from environment.support.formatting import between, exact, fixed, typeset
 
 JSON, TEX = "numbers.json", "numbers.tex"
@@ -318,7 +319,7 @@ def read_numbers(path: Path) -> dict[str, NamedEstimate]:
     defaults = {"in_percent": False}
     try:
         numbers = {}
-        for name, entry in json.loads(path.read_text("utf-8")).items():
+        for name, entry in read_json(path).items():
             values = {key: (defaults | entry)[key] for key in JSON_FIELDS} | {
                 "replay": tuple(entry["replay"])
             }
@@ -326,7 +327,7 @@ def read_numbers(path: Path) -> dict[str, NamedEstimate]:
             numbers[name] = NamedEstimate(**values)
     except OSError as error:
         raise BadInput("numbers.json", str(path), f"a file that can be read ({error.strerror})") from None
-    except (ValueError, KeyError, TypeError, AttributeError, RecursionError):
+    except (ValueError, KeyError, TypeError, AttributeError):
         raise BadInput("numbers.json", str(path), "a file that `ceasefire report` has written") from None
     return numbers
 

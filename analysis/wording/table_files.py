@@ -13,6 +13,7 @@ import numpy as np
 import pandas as pd
 
 from analysis.estimation.point_columns import DIGITS, JOIN, plain_text
+from environment.support.file_limits import limited
 
 MADE = datetime(2000, 1, 1)  # a fixed creation date makes files reproducible
 LONGEST_SHEET = 31  # Excel's limit on sheet names
@@ -60,7 +61,7 @@ def read_table(source: Path | bytes, text_columns: Collection[str] = NAME_COLUMN
 
     A name such as ``1.10``, ``NA`` or ``-5%`` thus comes back as it was. Elsewhere, only an empty cell is missing.
     """
-    content = source if isinstance(source, bytes) else source.read_bytes()
+    content = source if isinstance(source, bytes) else limited(source).read_bytes()
     columns = pd.read_csv(io.BytesIO(content), nrows=0).columns
     texts = [name for name in columns if name in text_columns]
     return pd.read_csv(

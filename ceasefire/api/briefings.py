@@ -22,6 +22,7 @@ from ceasefire.api.errors import names_arguments
 from ceasefire.api.inputs import merged_settings, name_or_path
 from environment.errors import BadInput, RunFailed
 from environment.frameworks.names import PLAN
+from environment.support.file_limits import limited
 from environment.support.plain_values import plain_arguments, whole_number
 from experiments.designs.study import DEFAULT_SEED, Study
 from experiments.designs.toml_text import study_toml
@@ -141,7 +142,7 @@ def briefing(
     warm()
     folder = simulated(study, workers, progress)
     if (folder / ASSESSMENT).is_file():
-        found = Assessment.read((folder / ASSESSMENT).read_text("utf-8")).loopholes
+        found = Assessment.read(limited(folder / ASSESSMENT).read_text("utf-8")).loopholes
     else:
         found = known_loopholes(scenario := scenario_of(study))
         if found is None and progress:

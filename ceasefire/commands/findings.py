@@ -44,6 +44,7 @@ from ceasefire.publishing.paper.treaty_figures import charts_of
 from ceasefire.publishing.paper.working_paper import Paper, build_paper, build_parts
 from environment.errors import BadInput, CeasefireError
 from environment.support.extras import how_to_install
+from environment.support.file_limits import DOCUMENT, limited
 from environment.support.user_files import (
     check_files,
     check_suffix,
@@ -280,7 +281,9 @@ def _readme(name: str | None) -> Readme | None:
         return None
     path = Path(name)
     try:
-        text = path.read_text("utf-8")
+        text = limited(path, DOCUMENT).read_text("utf-8")
+    except BadInput:
+        raise
     except (OSError, UnicodeDecodeError):
         raise BadInput("--readme", name, "a text file that exists") from None
     if not 0 <= text.find(HEADLINE_BEGINS) < text.find(HEADLINE_ENDS):

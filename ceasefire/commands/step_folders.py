@@ -10,6 +10,7 @@ from typing import Any
 from ceasefire.publishing.paper.plan import STUDIES, PaperResults
 from ceasefire.publishing.paper.step_keys import step_key
 from environment.errors import BadInput
+from environment.support.file_limits import read_json
 from environment.support.platforms import move
 from environment.support.user_files import write_files
 from experiments.running.progress import say
@@ -22,7 +23,7 @@ def _key_file(results: PaperResults, name: str) -> Path:
 def key_of_runs(results: PaperResults, name: str) -> Any:
     """Return the key with which a step's folder was simulated, or None if it was made in another way."""
     try:
-        return json.loads(_key_file(results, name).read_bytes())
+        return read_json(_key_file(results, name))
     except (OSError, ValueError):
         return None
 

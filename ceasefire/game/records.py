@@ -16,6 +16,7 @@ from environment.errors import BadInput
 from environment.frameworks import framework as frameworks
 from environment.outcomes import Outcome
 from environment.rules.draws import HOUR
+from environment.support.file_limits import DOCUMENT, read_json
 from environment.support.formatting import listed
 from environment.support.plain_values import plain_settings
 from environment.support.spellings import same_value
@@ -54,7 +55,6 @@ VERSIONED: dict[str, type | tuple[type, ...]] = {
     "ending": (dict, type(None)),
 }
 """The further keys of a record that states its version."""
-LARGEST_RECORD = 2**25
 """Maximum size of a saved game, in bytes."""
 TOLERANCE = 0.02
 """Hours or days by which a replay may differ from its record, which rounds them to two decimals."""
@@ -143,11 +143,12 @@ def _holds_a_game(path: str | Path) -> bool:
 
 def _read_json(source: str | Path) -> Any:
     try:
-        with user_path(source, "record").open("rb") as file:
-            return json.loads(file.read(LARGEST_RECORD))
+        return read_json(user_path(source, "record"), DOCUMENT)
+    except BadInput:
+        raise
     except OSError as error:
         raise BadInput("record", str(source), f"a file that can be read ({error.strerror})") from None
-    except (ValueError, RecursionError):
+    except ValueError:
         raise BadInput("record", str(source), "a saved game; this file is not complete JSON") from None
 
 

@@ -23,6 +23,7 @@ from ceasefire.page.tools.analysts import briefing
 from ceasefire.page.tools.negotiation import talks
 from ceasefire.page.tools.setting_list import settings
 from environment.errors import BadInput, CeasefireError
+from environment.support.file_limits import limited
 from experiments.running.warmup import warm
 from experiments.settings.scenario import listed_frameworks
 from experiments.storage.export_folder import set_aside
@@ -57,7 +58,7 @@ def write_page(out: str, url: str = "") -> Path:
     url = url and url.removesuffix("index.html").rstrip("/") + "/"
     target = Path(out)
     known = target / MARK
-    names = known.read_text("utf-8").splitlines() if known.is_file() else None
+    names = limited(known).read_text("utf-8").splitlines() if known.is_file() else None
     refuse_others(target, names, "a new folder, or one that contains an exported page", "--export")
     warm()
     with tempfile.TemporaryDirectory() as aside:

@@ -47,6 +47,7 @@ from ceasefire.publishing.paper.questions import answers_file
 from ceasefire.publishing.paper.table_numbers import other_numbers
 from ceasefire.publishing.paper.working_paper import read_studies, theory_beside
 from environment.errors import BadInput, CeasefireError, nearest
+from environment.support.file_limits import limited
 from environment.support.formatting import BRACKETS, exact
 from experiments.storage.checksums import LedgerEntry, describe_damage, read_ledger
 from experiments.storage.folder import read_provenance
@@ -313,7 +314,7 @@ def _cell(report: Path, selector: Selector) -> str:
     inside = selector.file.startswith(REPORT + "/")
     path = report / selector.file.removeprefix(REPORT + "/") if inside else report.parent / selector.file
     try:
-        with path.open(newline="", encoding="utf-8") as file:
+        with limited(path).open(newline="", encoding="utf-8") as file:
             return selector.find(csv.DictReader(file))
     except (OSError, ValueError, BadInput):
         return ""

@@ -1,26 +1,27 @@
 """Read TOML files safely, with helpful messages for common mistakes.
 
-A byte-order mark selects the encoding, and all kinds of line ends are accepted. Limits on size and nesting are checked
-before parsing, so that a hostile file cannot take long to read.
+A byte-order mark selects the encoding, and all kinds of line ends are accepted. The limits are those of `file_limits`.
 """
 
 import codecs
 import os
 import re
-import stat
 import tomllib
 from pathlib import Path
 from typing import Any, NamedTuple
 
 from environment.errors import BadInput
+from environment.support.file_limits import (
+    MOST_LENGTH,
+    MOST_LEVELS,
+    MOST_VALUES,
+    SETTINGS,
+    BeyondLimit,
+    limited,
+    parsed,
+)
 from environment.support.toml_advice import TEXTS, advice_on, blanked, key_before
 from environment.support.user_files import note_input
-
-MAX_BYTES = 1_000_000
-MAX_VALUES = 300_000  # commas and lines; each takes a few microseconds to parse
-MAX_DEPTH = 50  # tables and lists inside one another; Python's parser is recursive
-MAX_LEVELS = 32  # parts of a dotted key; parsing time is quadratic in this
-MAX_LENGTH = 1_000  # characters of a key or number; Python refuses to convert or print much longer numbers
 
 MARKS = (
     (codecs.BOM_UTF8, "utf-8"),
@@ -29,9 +30,8 @@ MARKS = (
     (codecs.BOM_UTF16_LE, "utf-16-le"),
     (codecs.BOM_UTF16_BE, "utf-16-be"),
 )
-WORD = re.compile(rf"(?<![\w-])[\w-]{{{MAX_LENGTH + 1},}}+")
-LEVELS = re.compile(rf"(?<![\w-])(?:[\w-]++[ \t]*+\.[ \t]*+){{{MAX_LEVELS}}}")
-BRACKETS = re.compile(r"[\[{]++|[\]}]++")
+WORD = re.compile(rf"(?<![\w-])[\w-]{{{MOST_LENGTH + 1},}}+")
+LEVELS = re.compile(rf"(?<![\w-])(?:[\w-]++[ \t]*+\.[ \t]*+){{{MOST_LEVELS}}}")
 NUMBERS = re.compile(r"\[([\s\d,+-]*+)\]")
 DECIMAL = re.compile(r"[+-]?\d+(?:,\d+|(?:,\d{3})+)?")
 
@@ -41,25 +41,22 @@ def is_toml(text: str | os.PathLike[str]) -> bool:
     return os.fspath(text).lower().endswith(".toml")
 
 
-def read_toml(path: Path, where: str | None = None) -> dict[str, Any]:
+def read_toml(path: Path, where: str | None = None, most: int = SETTINGS) -> dict[str, Any]:
     """Read a TOML file as `parse_toml` does. On failure, raise a `BadInput` that names `where` or the path."""
-    return parse_toml(read_text(path, where), str(path) if where is None else where)
+    return parse_toml(read_text(path, where, most), str(path) if where is None else where)
 
 
-def read_text(path: Path, where: str | None = None) -> str:
-    """Read a text file; raise `BadInput` if it is unreadable, too large, badly encoded or not a regular file."""
+def read_text(path: Path, where: str | None = None, most: int = SETTINGS) -> str:
+    """Read a text file; raise `BadInput` if it is unreadable, badly encoded or larger than `most` bytes."""
     where = str(path) if where is None else where
     note_input(path)
     try:
-        if not stat.S_ISREG(path.stat().st_mode):  # a pipe or device could be read for ever
-            raise BadInput("file", path.name, "a regular file, not a folder or device", where=where)
-        with path.open("rb") as file:
-            content = file.read(MAX_BYTES + 1)
+        content = limited(path, most, where).read_bytes()
+    except BeyondLimit:
+        raise
     except (OSError, ValueError) as fault:
         reason = getattr(fault, "strerror", None) or str(fault)
         raise BadInput("file", path.name, f"a file that can be read ({reason})", where=where) from None
-    if len(content) > MAX_BYTES:
-        raise BadInput("file", "more than 1 MB", "a file of at most 1 MB", where=where)
     return _decoded(content, where)
 
 
@@ -82,12 +79,12 @@ def _decoded(content: bytes, where: str) -> str:
 def parse_toml(text: str, where: str) -> dict[str, Any]:
     """Parse TOML text into nested dictionaries; raise `BadInput` if it is invalid or exceeds a size limit."""
     text = text.removeprefix("\ufeff").replace("\r\n", "\n").replace("\r", "\n")
-    _check_limits(text, where)
+    check_limits(text, where)
     try:
-        return tomllib.loads(text)
+        return parsed(lambda: tomllib.loads(text), where)
     except tomllib.TOMLDecodeError as fault:
         raise _no_toml(text, str(fault), where) from None
-    except (RecursionError, ValueError) as fault:
+    except ValueError as fault:
         raise BadInput("file", str(fault), "valid TOML", where=where) from None
 
 
@@ -112,25 +109,18 @@ def decimal_commas(text: str) -> list[DecimalCommas]:
     return lists
 
 
-def _check_limits(text: str, where: str) -> None:
-    """Raise `BadInput` if TOML text is too large or too deeply nested to parse quickly."""
-    if text.count("\n") + text.count(",") > MAX_VALUES:
-        raise BadInput("file", "too many values", f"at most {MAX_VALUES:,} lines and values", where=where)
+def check_limits(text: str, where: str) -> None:
+    """Raise `BadInput` if TOML text has too many values, or keys or numbers that are too long, to parse quickly."""
+    if text.count("\n") + text.count(",") > MOST_VALUES:
+        raise BadInput("file", "too many values", f"at most {MOST_VALUES:,} lines and values", where=where)
     plain = TEXTS.sub("''", text)
     if match := WORD.search(plain):
         before = plain[plain.rfind("\n", 0, match.start()) + 1 : match.start()]
         key = before.partition("=")[0].strip() if "=" in before else "file"
-        allowed = f"keys and numbers of at most {MAX_LENGTH:,} characters"
+        allowed = f"keys and numbers of at most {MOST_LENGTH:,} characters"
         raise BadInput(key, match[0], allowed, where=where)
     if levels := LEVELS.search(plain):
-        raise BadInput("file", levels[0], f"keys of at most {MAX_LEVELS} levels", where=where)
-    depth = 0
-    for brackets in BRACKETS.finditer(plain):
-        size = len(brackets[0])
-        depth = depth + size if brackets[0][0] in "[{" else max(0, depth - size)
-        if depth > MAX_DEPTH:
-            allowed = f"tables and lists of at most {MAX_DEPTH} levels"
-            raise BadInput("file", "too many levels of nesting", allowed, where=where)
+        raise BadInput("file", levels[0], f"keys of at most {MOST_LEVELS} levels", where=where)
 
 
 def _no_toml(text: str, fault: str, where: str) -> BadInput:

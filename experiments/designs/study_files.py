@@ -10,6 +10,7 @@ from typing import Any
 
 from environment.errors import BadInput
 from environment.frameworks import framework as frameworks
+from environment.support.file_limits import DOCUMENT
 from environment.support.toml_files import is_toml, read_toml
 from environment.support.user_files import user_path
 from experiments.designs.study_model import Study
@@ -59,7 +60,7 @@ def with_files(study: Study, base: Path) -> Study:
 def with_stored_files(study: Study, folder: Path) -> Study:
     """Return the study with any missing framework or scenario files taken from a results folder's copy."""
     try:
-        stored = read_toml(folder / "study.toml").get("files", {})
+        stored = read_toml(folder / "study.toml", most=DOCUMENT).get("files", {})
     except BadInput:
         return study
     named = {*_framework_names(study), study.scenario} - set(study.files)

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from environment.errors import BadInput, notice
+from environment.support.file_limits import DOCUMENT
 from environment.support.formatting import listed
 from environment.support.readings import Domain
 from environment.support.spellings import NAME, as_kind
@@ -60,7 +61,7 @@ def read_study_toml(path: Path, where: str) -> dict[str, Any]:
         If the file cannot be read. For an overlong number, the message gives the field's allowed range.
     """
     try:
-        return read_toml(path, where)
+        return read_toml(path, where, DOCUMENT)
     except BadInput as fault:
         if fault.field not in ALLOWED:
             raise
@@ -69,6 +70,6 @@ def read_study_toml(path: Path, where: str) -> dict[str, Any]:
 
 def warn_of_commas(path: Path, where: str) -> None:
     """Say how the lists of a study are read if they seem to have commas within their numbers."""
-    for each in decimal_commas(read_text(path, where)):
+    for each in decimal_commas(read_text(path, where, DOCUMENT)):
         reading = f"{each.key or 'a list'} = {each.written} is read as {listed(each.read)}"
         notice(f"{where}: {reading}; if that is wrong, {NUMBERS}")

@@ -14,6 +14,7 @@ from types import CodeType, ModuleType
 from typing import Any
 from zlib import crc32
 
+from environment.support.file_limits import DOCUMENT, limited
 from environment.support.user_files import note_input
 
 
@@ -42,7 +43,8 @@ class Loader:
         vars(module)["__builtins__"] = vars(builtins) | {"__import__": partial(self._import, file.parent)}
         sys.modules[name] = module  # where pickle and dataclasses look for it
         count = len(sys.modules)
-        exec(_compiled(self._named.get(file) or path.read_bytes(), str(spec.origin)), vars(module))
+        source = self._named.get(file) or limited(path, DOCUMENT).read_bytes()
+        exec(_compiled(source, str(spec.origin)), vars(module))
         for imported in imported_since(count).values():
             note_input(Path(imported))
         return module

@@ -20,6 +20,7 @@ from pathlib import Path
 from typing import Any
 
 from environment.errors import BadInput, CeasefireError
+from environment.support.file_limits import limited
 from experiments.storage.copied_files import original_bytes
 from experiments.storage.layout import LEDGER, NAME, is_derived, is_shard
 
@@ -86,7 +87,7 @@ def scan_ledger(folder: Path) -> Scan:
     path = folder / LEDGER
     if not path.is_file():
         raise BadInput("folder", str(folder), "a results folder (this one has no checksum file 'ledger')")
-    lines = path.read_bytes().split(b"\n")
+    lines = limited(path).read_bytes().split(b"\n")
     scan = Scan(torn=lines[-1] != b"")
     for number, line in enumerate(lines[:-1], start=1):
         try:
@@ -123,7 +124,7 @@ def read_ledger(folder: Path) -> dict[str, LedgerEntry]:
 def describe_damage(folder: Path, entry: Mapping[str, Any]) -> str | None:
     """Compare a file with its checksum entry and describe the problem; return None if it is intact."""
     try:
-        data = (folder / entry["name"]).read_bytes()
+        data = limited(folder / entry["name"]).read_bytes()
     except FileNotFoundError:
         return "is missing"
     except OSError as error:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from environment.support.file_limits import limited
 from experiments.designs.study import Study
 from experiments.storage.layout import ANSWER_NUMBERS, ANSWER_WORDS, CHART
 
@@ -23,5 +24,5 @@ def explanation_files(folder: Path, study: Study) -> list[str]:
     if not is_explanation(study):
         return []
     present = [name for name in MARKS if (folder / name).is_file()]
-    explaining = [name for name in present if MARKS[name].encode() in (folder / name).read_bytes()]
+    explaining = [name for name in present if MARKS[name].encode() in limited(folder / name).read_bytes()]
     return [*explaining, CHART] if explaining else []

@@ -16,6 +16,7 @@ from pathlib import Path, PurePosixPath
 from typing import NamedTuple
 
 from environment.errors import notice
+from environment.support.file_limits import limited
 from environment.support.formatting import listed
 from environment.support.platforms import is_writable, move
 from environment.support.user_files import check_files, numbered, write_files
@@ -167,7 +168,7 @@ def _would_be_lost(folder: Path, name: str, replacement: bytes | None, entries: 
     if not path.is_file() or is_unchanged(folder, name, entries):
         return False
     try:
-        return path.read_bytes() != replacement
+        return limited(path).read_bytes() != replacement
     except OSError:
         return True
 

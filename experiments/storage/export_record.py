@@ -15,6 +15,7 @@ from operator import attrgetter
 from pathlib import Path
 from typing import NamedTuple
 
+from environment.support.file_limits import limited
 from experiments.storage.copied_files import original_bytes
 
 RECORD = ".ceasefire-exported"
@@ -56,7 +57,7 @@ def read_record(folder: Path) -> set[Entry]:
     """Return the entries of a folder's `RECORD`; none if it is missing, a link, or no such record."""
     path = folder / RECORD
     try:
-        lines = path.read_text("utf-8").splitlines() if path.is_file() and not path.is_symlink() else []
+        lines = [] if path.is_symlink() else limited(path).read_text("utf-8").splitlines()
     except (OSError, UnicodeDecodeError):
         return set()
     if lines[:1] != [HEADING]:
@@ -76,10 +77,10 @@ def is_unchanged(folder: Path, name: str, entries: Iterable[Entry]) -> bool:
     """Return whether a file is as one of the entries describes it. A link never is, since no export makes one."""
     path = folder / name
     checksums = [entry.checksum for entry in entries if entry.name == name]
-    if not checksums or not path.is_file() or path.is_symlink():
+    if not checksums or path.is_symlink():
         return False
     try:
-        content = path.read_bytes()
+        content = limited(path).read_bytes()
     except OSError:
         return False
     return any(original_bytes(name, content, checksum) is not None for checksum in checksums)

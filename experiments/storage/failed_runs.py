@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+from environment.support.file_limits import limited
 from environment.support.formatting import counted
 from experiments.designs.design import Shard
 from experiments.running.plan import SweepPlan
@@ -32,7 +33,7 @@ def repeating_failures(folder: Path, plan: SweepPlan) -> Iterator[list[Shard]]:
     failed = 0
     for shard in shards:
         name = run_file(shard.name)
-        data = (folder / name).read_bytes()
+        data = limited(folder / name).read_bytes()
         copy = f"{TEMPORARY}/{Path(name).name}"
         write_atomically(folder, copy, data)
         set_aside(folder, folder / copy, entries[name])

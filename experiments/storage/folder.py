@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import hashlib
-import json
 import os
 import re
 import shutil
@@ -14,6 +13,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from environment.errors import BadInput, FolderInUse
+from environment.support.file_limits import read_json
 from environment.support.platforms import flush_folder
 from environment.support.user_files import numbered, output_folder, replacing
 from experiments.storage.checksums import (
@@ -183,13 +183,13 @@ def _is_part(path: Path) -> bool:
 def read_provenance(folder: Path) -> dict[str, Any] | None:
     """Return the content of a folder's provenance.json, or None if it is missing or invalid."""
     try:
-        provenance = json.loads((folder / "provenance.json").read_bytes())
+        provenance = read_json(folder / "provenance.json")
         groups = provenance["scenarios"]
         sound = {"semantics", "rules", "seed"} <= provenance.keys() and all(
             isinstance(g["group"], int) and isinstance(g["arm"], str) and isinstance(g["digest"], str)
             for g in groups
         )
-    except (OSError, ValueError, KeyError, TypeError, AttributeError, RecursionError):
+    except (OSError, ValueError, KeyError, TypeError, AttributeError):
         return None
     return provenance if sound and isinstance(groups, list) and groups else None
 
@@ -258,7 +258,7 @@ def store_files(folder: Path, files: Mapping[str, bytes]) -> None:
     for name, data in files.items():
         target = folder / name
         entry = entries.get(name)
-        is_identical = target.is_file() and target.read_bytes() == data
+        is_identical = target.is_file() and target.stat().st_size == len(data) and target.read_bytes() == data
         if is_identical and entry and entry["sha256"] == hashlib.sha256(data).hexdigest():
             continue
         if not is_identical and (entry is None or describe_damage(folder, entry)):

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path, PurePosixPath
 from typing import Any
 
+from environment.support.file_limits import limited, read_json
 from experiments.storage.checksums import DIGEST, LedgerEntry
 from experiments.storage.copied_files import is_ignored, original_bytes
 from experiments.storage.layout import is_safe, is_shard
@@ -45,11 +46,11 @@ def manifest_text(files: Mapping[str, bytes], results: str) -> bytes:
 def read_manifest(folder: Path) -> dict[str, Any] | None:
     """Return the manifest in a report's folder, or None if it is missing or invalid. Its names may be unsafe."""
     try:
-        content = json.loads((folder / MANIFEST).read_bytes())
+        content = read_json(folder / MANIFEST)
         files = content["files"]
         sound = content["what"] == MARK and isinstance(content["results"], str)
         sound = sound and all(map(DIGEST.fullmatch, files.values()))
-    except (OSError, ValueError, KeyError, TypeError, AttributeError, RecursionError):
+    except (OSError, ValueError, KeyError, TypeError, AttributeError):
         return None
     return dict(content) if sound else None
 
@@ -86,7 +87,7 @@ def manifest_flaws(folder: Path, results: str) -> Iterator[tuple[str, str]]:
 
 def _flaw(path: Path, digest: str) -> str | None:
     try:
-        data = path.read_bytes()
+        data = limited(path).read_bytes()
     except FileNotFoundError:
         return "is missing"
     except OSError as error:

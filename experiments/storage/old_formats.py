@@ -6,7 +6,6 @@ Missing columns need no migration: the table of estimates offers only the quanti
 
 from __future__ import annotations
 
-import json
 import math
 from collections.abc import Callable, Mapping
 from pathlib import Path
@@ -17,6 +16,7 @@ from numpy.typing import NDArray
 
 from environment.errors import BadInput, notice
 from environment.frameworks.names import UKRAINE_ACTS
+from environment.support.file_limits import parse_json
 from experiments.designs.study_model import CHANGE, Study
 from experiments.designs.what_if_changes import changes_of
 from experiments.settings.plain_names import with_plain_incentive
@@ -188,7 +188,7 @@ def file_of_means(study: Study, entries: Mapping[str, LedgerEntry]) -> str | Non
 
 def stored_means(content: bytes) -> list[StoredMean]:
     """Return survival, its gains over both baselines and the risk of direct war from the `file_of_means`."""
-    stored = json.loads(content)
+    stored = parse_json(content, LIKELY)
     means = []
     for point in sorted(map(int, stored["points"])):
         arms = dict(

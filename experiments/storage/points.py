@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from environment.errors import BadInput, CeasefireError
+from environment.support.file_limits import limited
 from experiments.designs.sampling import check_digest, draw
 from experiments.designs.study import Study
 
@@ -67,7 +68,7 @@ def read_points(folder: Path) -> list[StoredPoint]:
         If points.csv is missing or malformed.
     """
     try:
-        lines = list(csv.reader((folder / "points.csv").read_text("utf-8").splitlines()))
+        lines = list(csv.reader(limited(folder / "points.csv").read_text("utf-8").splitlines()))
         if tuple(lines[0][: len(HEAD)]) != HEAD:
             raise ValueError
         return [StoredPoint(int(line[1]), line[2]) for line in lines[1:]]

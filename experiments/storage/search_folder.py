@@ -20,6 +20,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from environment.errors import BadInput, CeasefireError
+from environment.support.file_limits import parse_json
 from environment.support.toml_files import parse_toml
 from experiments.designs.study import Study, override, parse_study, with_stored_question
 from experiments.designs.toml_text import study_toml
@@ -102,7 +103,8 @@ class SearchFolder:
     def _record[T](self, name: str, kind: type[T]) -> T:
         """Read a JSON file, without any keys that a later release has added."""
         known = {each.name for each in fields(kind)}  # type: ignore[arg-type]
-        return kind(**{key: value for key, value in json.loads(self._read(name)).items() if key in known})
+        stored = parse_json(self._read(name), str(self.path / name))
+        return kind(**{key: value for key, value in stored.items() if key in known})
 
     def request(self) -> Request:
         """Return what the search was asked."""

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import json
 from contextlib import suppress
 from pathlib import Path
 
+from environment.support.file_limits import read_json
 from experiments.storage.layout import PARTS, RUNS
 from experiments.versioning.identity import SELECTABLE
 
@@ -13,8 +13,8 @@ from experiments.versioning.identity import SELECTABLE
 def stated_version(folder: Path) -> int | None:
     """Return the model version in a folder's provenance, in that of a job array's part, or in a shard; else None."""
     for place in (folder, *sorted(folder.glob(f"{PARTS}/*"))):
-        with suppress(OSError, ValueError, KeyError, TypeError, OverflowError, RecursionError):
-            return int(json.loads((place / "provenance.json").read_bytes())["semantics"])
+        with suppress(OSError, ValueError, KeyError, TypeError, OverflowError):
+            return int(read_json(place / "provenance.json")["semantics"])
     for path in folder.glob(f"{RUNS}/*.parquet"):
         if version := _version_of_shard(path):
             return version

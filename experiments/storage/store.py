@@ -26,6 +26,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from environment.errors import BadInput, CeasefireError
+from environment.support.file_limits import limited
 from environment.support.user_files import user_path
 from experiments.running.progress import if_long
 from experiments.running.shards import Receipt, read_shard
@@ -119,7 +120,7 @@ class OpenedFiles:
         """Yield what may be a file's content. The typed path finds a folder that moved with the working directory."""
         for folder in (self._location, self._typed):
             with suppress(OSError):
-                yield (folder / name).read_bytes()
+                yield limited(folder / name).read_bytes()
 
     def load(
         self,

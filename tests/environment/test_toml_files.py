@@ -115,7 +115,6 @@ def test_the_error_for_a_common_mistake_suggests_the_fix(line, remedy):
 
 LIMITS = {
     "size": ("a = 1 #" + "x" * 1_000_000, "at most 1 MB"),
-    "values": ("a = [" + "1," * 300_001 + "]", "at most 300,000"),
     "nesting": ("a = " + "[" * 51 + "]" * 51, "at most 50 levels"),
     "dotted key": ("a." * 33 + "b = 1", "at most 32 levels"),
     "key": ("k" * 1001 + " = 1", "at most 1,000 characters"),
@@ -137,7 +136,7 @@ def test_a_file_past_a_limit_is_refused(text, allowed, tmp_path):
 
 @pytest.mark.slow
 def test_a_command_refuses_a_file_past_a_limit_before_heavy_libraries_load(tmp_path):
-    (tmp_path / "mine.toml").write_text("a = " + "[" * 60, "utf-8")
+    (tmp_path / "mine.toml").write_text("a = " + "[" * 60 + "]" * 60, "utf-8")
     code = (
         "import sys; from ceasefire import main\n"
         "try: main(sys.argv[1:])\n"

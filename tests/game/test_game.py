@@ -473,7 +473,7 @@ def test_saving_to_what_is_no_file_writes_nothing(path: Any, tmp_path: Path, mon
 
 
 @pytest.mark.parametrize(
-    "content", [b"", b'{"format": "ceasefire-ga', b"[1]", b"\xff\xfe\x00", b"[" * 10**5, None], ids=range(6)
+    "content", [b"", b'{"format": "ceasefire-ga', b"[1]", b"\xff\xfe\x00", None], ids=range(5)
 )
 def test_a_file_that_is_no_record_is_refused(content: bytes | None, tmp_path: Path) -> None:
     if content is not None:

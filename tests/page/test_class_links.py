@@ -109,3 +109,10 @@ def test_a_preview_without_scripts_says_that_phones_need_a_web_address(
     assert "Phones need a web address" not in page.inner_text("body")
     page.get_by_role("link", name="For teachers").click()
     page.wait_for_selector("#guide:visible:has-text('Phones need a web address')")
+
+
+def test_too_much_text_is_refused_and_deep_escapes_spoil_no_link(results: Page, link: str) -> None:
+    refused = results.evaluate(PLOT, f"{link}\n{'x' * 200_000}")
+    assert not refused["rows"] and "more than 200,000 characters" in refused["messages"][0]
+    nested = results.evaluate(PLOT, f"&{'amp;' * 20_000}\n{'x' * 100_000} {link}")
+    assert len(nested["rows"]) == 1

@@ -20,6 +20,7 @@ import pytest
 from ceasefire.page.server.gate import AccessRules
 from ceasefire.page.server.queues import SECONDS, WAITING, Line, RequestRefused, Visitors
 from ceasefire.page.server.serving import CannotListen, access_rules, listen, print_address
+from environment.support.file_limits import REQUEST
 from tests.support.page_server import (
     PATIENCE,
     ROOT,
@@ -264,7 +265,13 @@ def test_api_requests_with_file_paths_or_bad_values_are_rejected(served: Served,
         answer = question(served, "run", data)
         assert answer.status == 400 and json.loads(answer.text)["error"], data
     assert question(served, "stored", {"folder": "../.."}).status == 400
-    assert question(served, "run", {"text": "x" * (1 << 19)}).status == 413
+    for data, limit in [
+        ({"text": "x" * REQUEST}, "0.25 MB"),
+        ({"a": json.loads("[" * 900 + "]" * 900)}, "50 levels"),
+    ]:
+        answer = question(served, "run", data)
+        assert answer.status == 413 and limit in json.loads(answer.text)["error"]
+    assert "50 levels" in question(served, "check", {"text": "a = " + "[" * 100_000}).text
     assert question(served, "nothing").status == 404
 
 

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Self
+
+from environment.support.file_limits import parse_json
 
 
 @dataclass(frozen=True)
@@ -27,5 +28,5 @@ class Assessment:
     @classmethod
     def read(cls, text: str) -> Self:
         """Parse the text of ``assessment.json`` and return the assessment."""
-        values: Mapping[str, Any] = json.loads(text)
+        values: Mapping[str, Any] = parse_json(text, "assessment.json")
         return cls(values["loopholes"])

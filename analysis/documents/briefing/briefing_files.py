@@ -38,6 +38,7 @@ from analysis.storage.results_folder import ResultsFolder, open_unchecked
 from analysis.wording.named_numbers import NamedEstimate, number_files
 from analysis.wording.rests_on import declared, labelled
 from environment.frameworks.framework import short_title
+from environment.support.file_limits import limited
 from environment.support.formatting import PARENTHESES, between, fixed, format_percent
 from experiments.storage.layout import ASSESSMENT
 from experiments.storage.manifest import REPORT
@@ -76,7 +77,7 @@ def write_briefing(folder: Path, annexes: Mapping[str, Path]) -> BriefingFiles:
     """
     stored = open_unchecked(folder)
     file = folder / ASSESSMENT
-    assessment = Assessment.read(file.read_text("utf-8")) if file.is_file() else None
+    assessment = Assessment.read(limited(file).read_text("utf-8")) if file.is_file() else None
     briefing = Briefing(_measured(stored), assessment)
     tables, numbers = [], dict(briefing.measured.numbers)
     for key, place in annexes.items():

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import logging
 import mimetypes
 import re
@@ -37,10 +36,9 @@ from ceasefire.page.server.queues import Line, RequestRefused, Visitors, while_c
 from ceasefire.page.theme import style_sheet
 from ceasefire.page.tools import folder_list
 from environment.errors import CeasefireError
+from environment.support.file_limits import REQUEST, BeyondLimit, check_size, parse_json
 from experiments.running.warmup import compile_in_background, is_compiled, warm
 
-BODY_BYTES = 1 << 18
-"""Size limit of a request body. It leaves room for the text of a framework file."""
 COOKIE = re.compile(r"[0-9a-f-]{36}")
 COUNT = re.compile(r"compiled (\d+) of (\d+) functions")
 DOCUMENT = (
@@ -181,7 +179,8 @@ def application(results: Path, rules: AccessRules) -> Starlette:
         except RequestRefused as refusal:
             return JSONResponse({"error": str(refusal)}, refusal.status)
         except CeasefireError as fault:
-            return JSONResponse({"error": str(fault)}, 400)
+            status = 413 if isinstance(fault, BeyondLimit) else 400
+            return JSONResponse({"error": str(fault)}, status)
         except (TypeError, ValueError, KeyError, AttributeError, OverflowError):
             logging.getLogger(__name__).debug("malformed request", exc_info=True)
             return JSONResponse({"error": "The request is malformed."}, 400)
@@ -217,7 +216,7 @@ def application(results: Path, rules: AccessRules) -> Starlette:
 
     return Starlette(
         routes=[
-            Route("/api/{name}", api, methods=["POST"], max_body_size=BODY_BYTES),
+            Route("/api/{name}", api, methods=["POST"]),
             Route("/", index),
             Route("/index.html", index),
             Route("/ceasefire.html", _download),
@@ -266,7 +265,11 @@ def _findings(request: Request) -> Response:
 
 
 async def _body(request: Request) -> dict[str, Any]:
-    data = json.loads(await request.body() or b"{}")
+    body = bytearray()
+    async for piece in request.stream():
+        body += piece
+        check_size(len(body), REQUEST, "the request")
+    data = parse_json(bytes(body) or b"{}", "the request")
     if not isinstance(data, dict):
         raise RequestRefused(400, "The request is malformed.")
     return data

@@ -2,7 +2,7 @@
 
 import { $, files, make } from "./dom.js";
 import { POINTS, box, comparison, gainsChart, list, note, scatter, stacked, text } from "./exercise_charts.js";
-import { findLinks } from "./exercise_links.js";
+import { LONGEST_TEXT, findLinks } from "./exercise_links.js";
 import { FIRM_SEED, MODEL, STAKES, VERSION, capital, ceasefireOf, linkTo, load, part, read, termsOf } from "./exercise_play.js";
 
 const MOST_LINKS = 60;
@@ -50,6 +50,7 @@ function named({ game, names }) {
 
 /** Return the `games` of pasted text, each once however often it was sent, and `messages` on what was left out. */
 async function pastedGames(pasted) {
+  if (pasted.length > LONGEST_TEXT) return { games: [], messages: [`The text has more than ${LONGEST_TEXT.toLocaleString("en-GB")} characters. Paste only the links and their names.`] };
   const lines = findLinks(pasted);
   const byPlay = new Map();
   const messages = [];

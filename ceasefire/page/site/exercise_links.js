@@ -10,6 +10,8 @@ const ENCODED_FRAGMENT = /%(?:25)*23[a-z]+%(?:25)*3D[^\s&<>"]*/gi;
 /** Some scanners write "*" for "#". */
 const FRAGMENT = /(?:#|\*(?=model=|seed=|v=))([a-z]+=[^\s#<>"|,;()[\]]*)/g;
 const ADDRESS_BEFORE_FRAGMENT = /(?:(?:https?|file):\S*|[^\s,;:"<([]*)$/i;
+/** The limits in characters of the pasted text and of a name with the address after it, and in levels of escapes. */
+export const [LONGEST_TEXT, LONGEST_NAME, MOST_ESCAPES] = [200_000, 2_000, 50];
 
 /** Return the lines of a text with their numbers. Lines are joined where a mail program has wrapped a link. */
 function unwrappedLines(text) {
@@ -27,14 +29,14 @@ function unwrappedLines(text) {
 }
 
 /** Undo the escapes of HTML and of link scanners, but not those within the link's own values. */
-function decoded(text) {
+function decoded(text, level = 1) {
   const once = text.replaceAll("&amp;", "&").replace(ENCODED_FRAGMENT, (fragment) => new URLSearchParams(`link=${fragment}`).get("link"));
-  return once === text ? text : decoded(once);
+  return once === text || level === MOST_ESCAPES ? once : decoded(once, level + 1);
 }
 
 /** Return the name before a link, without the quotes, brackets and separators of mail, Markdown and CSV. */
 function nameIn(text) {
-  const cells = text.replace(ADDRESS_BEFORE_FRAGMENT, "").replace(/"[,;\t]"/g, ", ");
+  const cells = text.slice(-LONGEST_NAME).replace(ADDRESS_BEFORE_FRAGMENT, "").replace(/"[,;\t]"/g, ", ");
   return cells.replace(/^[\s,;"[\])>|]+|[\s,;:"<([\]|]+$/g, "");
 }
 

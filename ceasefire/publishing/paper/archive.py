@@ -19,6 +19,7 @@ from ceasefire.publishing.paper.plan import (
 )
 from ceasefire.publishing.paper.step_tables import computed_tables
 from environment.errors import BadInput
+from environment.support.file_limits import limited, read_json
 from environment.support.user_files import replacing
 from experiments.storage.checksums import DIGEST, read_ledger
 from experiments.storage.copied_files import contents
@@ -57,7 +58,7 @@ def write_paper(files: Mapping[str, bytes], out: Path) -> None:
     """
     check_paper_folder(out)
     if files_of_paper(out):
-        checksums = json.loads((out / MANIFEST).read_bytes())["files"]
+        checksums = read_json(out / MANIFEST)["files"]
         rescue_others(out, out, {out / MANIFEST, *unchanged_files(out, checksums)})
     place_whole(out.resolve(), files, out.resolve().parent, ".paper-")
 
@@ -71,11 +72,11 @@ def check_paper_folder(out: Path) -> None:
 def files_of_paper(out: Path) -> set[str] | None:
     """Return the file names in a folder's manifest, or None if the folder does not contain a paper."""
     try:
-        content = json.loads((out / MANIFEST).read_bytes())
+        content = read_json(out / MANIFEST)
         named = content["files"].items()
         sound = all(NAME.fullmatch(name) and DIGEST.fullmatch(digest) for name, digest in named)
         return {MANIFEST, *content["files"]} if sound and content["what"] == MARK else None
-    except (OSError, ValueError, KeyError, TypeError, AttributeError, RecursionError):
+    except (OSError, ValueError, KeyError, TypeError, AttributeError):
         return None
 
 
@@ -110,7 +111,10 @@ def write_archive(results: PaperResults, file: Path) -> int:
 def check_archive(file: Path) -> None:
     """Raise `BadInput` if `file` exists and is not an earlier replication archive."""
     try:
-        ours = not file.exists() or zipfile.ZipFile(file).read("README.txt").startswith(README[:50].encode())
+        with zipfile.ZipFile(limited(file)) as archive, archive.open("README.txt") as readme:
+            ours = readme.read(50) == README[:50].encode()
+    except FileNotFoundError:
+        ours = True
     except (OSError, zipfile.BadZipFile, KeyError):
         ours = False
     if file.is_symlink() or not ours:
