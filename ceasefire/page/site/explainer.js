@@ -7,7 +7,7 @@ import { hundred } from "./hundred.js";
 function chartDownloads(section, name, rows) {
   return downloads(name, () => ({
     title: $("h2", section).textContent,
-    note: $("[data-source]", section).textContent,
+    note: all("[data-source]", section).map((each) => each.textContent).join(" "),
     charts: all("[data-drawn]", section),
     rows: rows().map((row, k) => [...row, k ? "default" : "assumptions"]),
   }));
