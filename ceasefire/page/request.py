@@ -16,6 +16,7 @@ from analysis.one_run.explanation import Rerun, chance_of_holding, counterfactua
 from analysis.one_run.history import simulate_history
 from analysis.one_run.summary import ending_sentence
 from analysis.wording.limits import scenario_caveats
+from analysis.wording.notes import Note
 from analysis.wording.setting_words import describe_settings, describe_setup
 from ceasefire.api.sweeps import comparison
 from ceasefire.page.replay.playback import Playback, idle
@@ -221,7 +222,7 @@ def playback(request: CeasefireRequest) -> dict[str, Any]:
         "fitted": request.fitted,
         "parameter_set": scenario.parameter_set,
         "title": short_title(scenario.framework),
-        "caveats": scenario_caveats(scenario),
+        "caveats": [Note.of(note).brief for note in scenario_caveats(scenario)],
         "changed": _counterfactual(request),
         "tiers": [
             {

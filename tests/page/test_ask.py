@@ -238,6 +238,17 @@ def test_a_chance_of_bad_faith_withholds_the_same_intervals_as_in_the_library(
 
 
 @pytest.mark.slow
+def test_a_suggested_command_needs_no_results_folder(few_runs):
+    vary = {"setting": "reliability", "values": [0.4, 0.41]}
+    question = {"settings": MONTH, "vary": vary, "quantity": "major_attacks"}
+    [advice] = answered(question)["advice"]
+    assert advice["command"].startswith("ceasefire sweep --vary") and "--" not in advice["words"]
+    own = question | analysts.framework_text({"framework": "multi-tier"})
+    assert "In the results folder" in ask_more.Question.parse(own).result().displayed().advice[0]
+    assert answered(own)["advice"] == []
+
+
+@pytest.mark.slow
 def test_two_questions_advance_in_turns_and_share_their_baselines(few_runs, monkeypatch):
     monkeypatch.setattr(in_memory, "PIECE_SECONDS", 0)
     first, second = ({"settings": MONTH | {"reliability": value}} for value in (0.1, 0.9))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import random
 import re
 from itertools import combinations, pairwise, product
 
@@ -13,9 +14,11 @@ from ceasefire.page.article.findings import CommittedTable, findings
 from ceasefire.page.article.first_section import DAYS, USUAL, YEAR
 from ceasefire.page.article.sweeps import assumptions, deterrence_curves, reliability_curve
 from ceasefire.page.document import ESTIMATES, served_page, stored
-from ceasefire.page.tools.design_comparison import compare_design
+from ceasefire.page.tools.design_comparison import changes_from_plan, compare_design
 from ceasefire.page.tools.negotiation import talks
 from environment.errors import BadInput
+from environment.parameters import DATA
+from experiments.settings.scenario import resolve
 
 
 @pytest.fixture(scope="module")
@@ -123,6 +126,32 @@ def test_the_scatter_plot_agrees_with_the_blocks_and_its_labels_do_not_overlap(a
 
 def test_labels_in_a_column_keep_their_order():
     assert labels.spread([52, 50, 200]) == [50 + labels.LINE, 50, 200]
+
+
+def test_a_design_is_described_by_exactly_the_clauses_that_it_changes():
+    choices = {
+        "framework.clock.starts": "verification",
+        "framework.deployment.on_line": True,
+        "framework.us.participates": False,
+        "framework.tier_1.trigger": "persist",
+        "framework.tier_2.called": ("GBR", "FRA"),
+        "framework.tier_2.measures.Russia": ("sanctions",),
+        "framework.tier_3": "none",
+    }
+    for count in range(len(choices) + 1):
+        changes = dict(random.Random(count).sample([*choices.items()], count))
+        assert changes_from_plan(resolve("multi-tier", "baseline", changes).framework) == changes
+
+
+@pytest.mark.slow
+def test_a_design_keeps_the_united_states_in_its_label_if_only_the_other_plan_lacks_it(monkeypatch):
+    monkeypatch.setattr("ceasefire.page.tools.design_comparison.RUNS", 8)
+    text = (DATA / "frameworks" / "multi-tier.toml").read_text("utf-8").replace('"multi-tier"', '"mine"')
+    settings = {"reliability": 0.9, "scenario.days": 10}
+    found = compare_design({"framework": "multi-tier-europe", "text": text, "settings": settings})
+    own, other = (plan["changes"] for plan in found["plans"])
+    assert own == "the reported plan, unchanged" and "United States provides no" in other
+    assert "90%" in found["assumed"]
 
 
 def test_an_invalid_design_is_rejected():

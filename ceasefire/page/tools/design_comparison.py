@@ -9,6 +9,7 @@ from typing import Any
 
 from analysis.estimation.estimate_table import WAR, EstimateTable
 from analysis.estimation.quantities import HOLDS
+from analysis.wording.setting_words import describe_settings, describe_study
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.sweeps import comparison
 from ceasefire.page.answer import answer_words
@@ -16,8 +17,11 @@ from ceasefire.page.article.explainer import SHORT_TITLES, survival_text
 from ceasefire.page.article.texts import risk
 from ceasefire.page.estimates import RUNS, row_as_json
 from ceasefire.page.request import CeasefireRequest, own_framework
+from environment.frameworks.framework import TIER_KEYS, Framework, leaves, load
+from environment.frameworks.names import PLAN
 from experiments.designs.study import override
 from experiments.running.in_memory import RecentShards
+from experiments.settings.table import CLAUSE
 
 QUESTION = "How does your plan compare?"
 REPORTED, OWN = 0, 1
@@ -32,7 +36,8 @@ def compare_design(data: Mapping[str, Any]) -> dict[str, Any]:
     Returns
     -------
     dict
-        The answer as `answer_words` gives it, and the estimates of both ``plans`` for a chart.
+        The answer as `answer_words` gives it, and the estimates of both ``plans`` for a chart. Each plan has its
+        ``changes`` from the reported plan in words, and ``assumed`` states the settings of both.
     """
     asked = {key: data[key] for key in ("framework", "text", "settings") if key in data}
     return _comparison(json.dumps(asked), RUNS)
@@ -42,20 +47,34 @@ def compare_design(data: Mapping[str, Any]) -> dict[str, Any]:
 def _comparison(asked: str, runs: int) -> dict[str, Any]:
     request = CeasefireRequest.parse(json.loads(asked))
     _ = request.undrawn  # rejects an invalid framework or horizon before anything is simulated
-    frameworks = (request.framework, own_framework(request.text))
-    study = comparison(frameworks, {**request.fitted, **request.settings}, request.scenario)
+    own = own_framework(request.text)
+    study = comparison((request.framework, own), {**request.fitted, **request.settings}, request.scenario)
     results = results_in_memory(override(study, "the web app", runs=runs), _SHARDS)
+    label = SHORT_TITLES.get(request.framework, request.framework)
     plans = [
-        _plan("Your plan", results.table, OWN),
-        _plan(SHORT_TITLES.get(request.framework, request.framework), results.table, REPORTED),
+        _plan("Your plan", own, results.table, OWN),
+        _plan(label, load(request.framework), results.table, REPORTED),
     ]
-    return answer_words(results.titled(QUESTION), with_advice=False) | {"plans": plans}
+    given = describe_study(study)
+    assumed = f"Both assume that {given}." if given else "Both have the default assumptions."
+    return answer_words(results.titled(QUESTION), with_advice=False) | {"plans": plans, "assumed": assumed}
 
 
-def _plan(label: str, table: EstimateTable, point: int) -> dict[str, Any]:
+def changes_from_plan(framework: Framework) -> dict[str, Any]:
+    """Return the settings that turn the reported plan into a framework."""
+    plan = load(PLAN)
+    reported = {key: leaf.value for key, leaf in leaves(plan).items()}
+    changes = {key: leaf.value for key, leaf in leaves(framework).items() if leaf.value != reported.get(key)}
+    changes |= dict.fromkeys(TIER_KEYS[len(framework.tiers) : len(plan.tiers)], "none")
+    return {CLAUSE + key: value for key, value in changes.items()}
+
+
+def _plan(label: str, framework: Framework, table: EstimateTable, point: int) -> dict[str, Any]:
+    changes = describe_settings(changes_from_plan(framework))
     holds, war = (row_as_json(table.row(key, point))[:3] for key in (HOLDS, WAR))
     return {
         "label": label,
+        "changes": f"the reported plan, except that {changes}" if changes else "the reported plan, unchanged",
         "survival": {"numbers": holds, "text": survival_text(holds)},
         "war": {"numbers": war, "text": risk(war)},
     }

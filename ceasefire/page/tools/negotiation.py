@@ -16,6 +16,7 @@ from analysis.talks.answer import (
 )
 from analysis.talks.demands import Demands, crosses_red_line, states_demand
 from analysis.talks.negotiation import course_lines
+from analysis.wording.notes import in_brief
 from analysis.wording.phrases import MONTE_CARLO
 from ceasefire.page.document import ESTIMATES
 from ceasefire.page.request import CeasefireRequest
@@ -60,7 +61,10 @@ def talks(data: Mapping[str, Any], progress: Callable[[int, int], None]) -> dict
         "agreed": demands.is_agreed,
         "attempt": demands.attempt,
         "answer": answer_sentences(setting.space, negotiation, control, setting.model_version),
-        "notes": [*setting_warnings(setting.values), *assumption_notes(setting, name_setting=False)],
+        "notes": [
+            *in_brief(setting_warnings(setting.values)),
+            *assumption_notes(setting, name_setting=False),
+        ],
         "terms": terms_rows(setting.space, negotiation),
         "proposals": proposals(demands),
         "finding": demands.finding(),

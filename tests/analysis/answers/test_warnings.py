@@ -153,7 +153,7 @@ def test_explain_prints_the_warnings_of_its_settings(query, expected):
 def test_a_single_run_warns(settings, warning):
     assert has(warning, ceasefire.run(settings=settings, days=40))
     asked = CeasefireRequest.parse({"settings": settings | {"scenario.days": 40}})
-    assert playback(asked)["caveats"] == [warning]
+    assert playback(asked)["caveats"] == [warning.brief]
 
 
 @pytest.mark.slow_cases(1)
