@@ -366,6 +366,10 @@ def test_a_target_is_sent_in_the_librarys_units_and_can_be_stopped(more):
     more.click("#stop")
     assert "Stopped" in more.inner_text("#more-status") and "Provisional" in more.inner_text("#more-answer")
     assert more.is_visible("#more-answer img") and "Download" not in more.inner_text("#more-answer")
+    more.click("nav [data-share]")
+    assert "no answer" in more.inner_text("#sharing")
+    downloaded(more, "Download this view")
+    assert "no answer" in more.inner_text("#sharing") and "opens at" not in more.inner_text("#sharing")
 
 
 @pytest.mark.long

@@ -19,7 +19,8 @@ from analysis.wording.notes import Note
 from ceasefire.page.request import CeasefireRequest, playback
 from ceasefire.page.tools import folder_list, folder_runs, folders
 from environment.errors import BadInput, CeasefireError
-from experiments.storage.folder import read_provenance
+from experiments.storage.folder import discard_file, read_provenance
+from experiments.storage.lock import FolderLock
 from tests.support.browsers import downloaded, open_page
 from tests.support.outputs import box_texts, boxed_text, one_line, read_memo, web_text
 from tests.support.page_server import ROOT
@@ -184,9 +185,39 @@ def test_a_link_to_a_missing_folder_or_quantity_says_so_and_leaves_a_way_on(cont
     watched.errors.clear()  # the browser logs the refused request
 
 
+def test_the_list_and_the_answer_follow_a_folder_that_is_written_moved_or_unfinished(
+    context, watched, server, root
+):
+    results, newest = server.folder / "results", server.folder / "results" / "newest"
+    page = open_page(context.new_page(), f"{server.address}#folder=sweep")
+    page.wait_for_selector("#folder-answer img")
+    provenance = read_provenance(shutil.copytree(root / "sweep", newest))
+    original = (newest / "provenance.json").read_bytes()
+    (newest / "provenance.json").write_text(json.dumps(provenance | {"created": "2999-01-01"}), "utf-8")
+    with FolderLock(newest):
+        page.click("nav a[href='#folders']")
+        page.wait_for_selector("#folder option:checked:has-text('Still being written')", state="attached")
+        assert page.url.endswith("#folder=newest") and "--" not in page.inner_text("#folder-status")
+    (newest / "provenance.json").write_bytes(original)
+    page.get_by_role("button", name="Try again").click()
+    page.wait_for_selector("#folder-answer img")
+
+    discard_file(newest, f"runs/{min((newest / 'runs').iterdir()).name}")  # as if its sweep had been killed
+    newest.rename(results / "moved")
+    page.get_by_label("What to measure").select_option("violations")
+    page.wait_for_selector("#folder-status .error:has-text('moved or renamed')")
+    assert page.url.endswith("#folder=newest&about=violations")
+
+    page.get_by_label("Results folder").select_option("moved")
+    page.wait_for_selector("#folder option:checked:has-text('Unfinished')", state="attached")
+    assert page.inner_text("#folder-status code").endswith("--resume")
+    shutil.rmtree(results / "moved")
+    watched.errors.clear()  # the browser logs the refused requests
+
+
 def test_the_list_is_sorted_by_date_and_names_the_question_of_each_answer(root):
     answer = ceasefire.load(root / "sweep").displayed()
-    assert folders.stored_question(root, {"folder": "sweep"}) == answer.question
+    assert folders.stored_question(root, {"folder": "sweep"}) == {"question": answer.question}
     created = {
         path.parent.name: json.loads(path.read_bytes())["created"] for path in root.glob("*/provenance.json")
     }
@@ -232,12 +263,12 @@ def test_a_quantity_that_the_runs_lack_is_refused_with_the_librarys_reason(root)
 
 
 def test_a_folder_is_refused_if_it_is_elsewhere_damaged_or_has_a_link(root, tmp_path):
-    with pytest.raises(BadInput, match="one of the list"):
+    with pytest.raises(CeasefireError, match="no results folder"):
         folders.stored_answer(root, {"folder": f"../{root.name}/sweep"})
     shard = next(shutil.copytree(root / "what-if", tmp_path / "copy").glob("changed/runs/*"))
-    assert folders.stored_question(tmp_path, {"folder": "copy"})
+    assert "question" in folders.stored_question(tmp_path, {"folder": "copy"})
     shard.unlink()
-    assert folders.stored_question(tmp_path, {"folder": "copy"}) == ""
+    assert folders.stored_question(tmp_path, {"folder": "copy"}) == {"obstacle": "Cannot be opened"}
     shard.symlink_to(root / "what-if" / "changed" / "runs" / shard.name)
     with pytest.raises(BadInput, match="without links"):
         folders.stored_answer(tmp_path, {"folder": "copy"})

@@ -79,6 +79,7 @@ def test_charts_download_with_their_titles_and_data(opened: Page) -> None:
     for section, name in charts.items():
         picture = ElementTree.fromstring(downloaded(opened, f"SVG of the chart: {name}"))
         assert picture[0].text == opened.inner_text(f"#{section} h2")
+        assert section != "answer" or "if nearly all assumptions vary" in " ".join(picture.itertext())
     rows = csv.DictReader(downloaded(opened, "Data (CSV) of the chart: blocks").decode().splitlines())
     assert [round(100 * float(row["share_in_force"])) for row in rows] == numbers(opened)
     assert downloaded(opened, "PNG of the chart: survival").startswith(b"\x89PNG")
@@ -167,6 +168,10 @@ def test_a_plan_is_designed_compared_downloaded_and_shared(opened: Page, default
     assert (
         f"Your plan: {survival['Ukraine alone']}" in result and f"The plan: {survival['the plan']}" in result
     )
+    own, reported = csv.DictReader(downloaded(opened, "Data (CSV) of the chart").decode().splitlines())
+    assert "second-tier response is removed" in own["framework"] and "unchanged" in reported["framework"]
+    picture = " ".join(ElementTree.fromstring(downloaded(opened, "SVG of the chart")).itertext())
+    assert own["framework"] in picture and own["assumptions"] in picture
     assume(opened, partners="0.9")
     assert not opened.inner_text("#design-result") and "Compare again" in opened.inner_text("#design-status")
 

@@ -92,7 +92,10 @@ def test_a_link_to_a_rerun_opens_from_an_export(context: BrowserContext, exporte
     other = open_page(context.new_page(), page.url)
     assert other.inner_text("#which") == page.inner_text("#which")
     unstored = open_page(context.new_page(), f"{exported}#run=9-9&model={SEMANTICS}")
-    assert "ceasefire app" in unstored.inner_text("#which") and unstored.inner_text("#what")
+    assert unstored.inner_text("#which code") == "ceasefire app" and "run=9-9" in unstored.url
+    assert not unstored.is_visible("#play") and "Try again" not in unstored.inner_text("#which")
+    unstored.get_by_role("button", name="Watch a precomputed cease-fire").click()
+    unstored.wait_for_selector("#what:not(:empty)")
 
 
 def test_the_keyboard_plays_and_steps_through_events(opened: Page) -> None:

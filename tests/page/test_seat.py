@@ -167,7 +167,7 @@ def test_an_exported_seat_plays_on_a_phone_without_a_server(context: BrowserCont
     page.set_viewport_size({"width": 390, "height": 844})
     page.emulate_media(color_scheme="dark")
     open_page(page, f"{exported}#seat=usa&v={VERSION}&choices=surrender")
-    assert "not possible" in page.inner_text("#seat-status")
+    assert "not possible" in page.inner_text("#seat-status") and "choices=surrender" in page.url
     context.set_offline(True)
     play_to_the_debrief(page)
     assert "Precomputed from" in page.inner_text("#seat") and "choices=decline" in page.url

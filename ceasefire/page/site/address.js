@@ -2,7 +2,7 @@
 
 import { CONTROLS, DEFAULTS, PRESETS, SURVIVAL, assumptions, differing, earlierDefaults, isSpecial, storedAnswer } from "./assumptions.js";
 import { decode, encode } from "./design.js";
-import { all, files, json, optional, sent } from "./dom.js";
+import { all, files, json, knownSettings, optional, sent } from "./dom.js";
 import { specs } from "./settings.js";
 
 export const USUAL = { framework: "multi-tier", scenario: "baseline", text: "", settings: {}, version: null, fixed_parameters: false };
@@ -29,7 +29,7 @@ export const toolSettings = (view) => (view.tool_model ? { model_version: Number
 export const toolNote = (view) => (view.tool_model ? `The runs use model version ${view.tool_model}, as the link does.` : "");
 /** Return an export's message about a link that was made with another `version` of the model. */
 export const needsServer = (version) => `This link was made with ${version}, which this copy of the web app cannot simulate. `
-  + "Run “ceasefire app”, and add the part of the link from “#” to its address.";
+  + "Run `ceasefire app`, and add the part of the link from “#” to its address.";
 
 /** Return the defaults of the controls that differ under the model version of a view's tools or game. A link leaves them out. */
 const keptDefaults = (view) => earlierDefaults(view.tool_model || GAME_MODELS[view.v]);
@@ -67,10 +67,11 @@ function section(given) {
   return ["q", "own", "vary", "target", "quantity"].some((key) => given.has(key)) ? "ask" : ["design", "talks"].find((key) => given.has(key)) ?? "answer";
 }
 
-export function write(view) {
+/** Return the URL fragment of a view. Without a server (`isForFile`), the controls of Ask do not imply the replay's settings. */
+export function write(view, isForFile = files) {
   const plain = { ...PLAIN, ...keptDefaults(view) };
   const found = new URLSearchParams(Object.keys(plain).filter((key) => view[key] !== plain[key]).map((key) => [key, view[key]]));
-  const isImplied = JSON.stringify(one(view)) === JSON.stringify(one(files ? {} : storedAnswer(view).asked));
+  const isImplied = JSON.stringify(one(view)) === JSON.stringify(one(isForFile ? {} : storedAnswer(view).asked));
   if (view.seed !== OPENING.seed || view.replication !== OPENING.replication || view.hour != null || !isImplied) found.set("run", `${view.seed}-${view.replication}`);
   if (view.hour != null) found.set("hour", Math.ceil(view.hour * 100 - 1e-6) / 100);
   if (found.has("run") && !isUsual(view)) found.set("cease-fire", JSON.stringify(changes(view)));
@@ -95,6 +96,7 @@ function former({ tab, a, b, hours }) {
 /**
  * Return the view of a URL fragment, the names of the values that had to be corrected, and notes on what is left out.
  * In an export, a link of an earlier model version `isRefused`, and gets the opening view.
+ * Throw an error if the link has settings, and their description cannot be loaded.
  */
 export async function read(address) {
   let given = new URLSearchParams(address);
@@ -111,9 +113,9 @@ export async function read(address) {
 
   async function choice(name) {
     if (!given.has(name)) return null;
+    const known = await knownSettings();
     try {
       const found = one(JSON.parse(given.get(name)));
-      const known = await json("data/settings.json");
       const { frameworks, renamed, scenarios } = known;
       const settings = Object.entries(found.settings).map(([key, value]) => {
         const spec = specs(known).find((each) => each.key === key);
@@ -140,7 +142,7 @@ export async function read(address) {
   }
 
   async function quantityAndVaried() {
-    const known = given.has("quantity") ? (await json("data/settings.json")).quantities : [];
+    const known = given.has("quantity") ? (await knownSettings()).quantities : [];
     const named = known.find(({ name }) => name === given.get("quantity"));
     const quantity = among("quantity", named?.key ?? given.get("quantity"), known.map(({ key }) => key), SURVIVAL);
     const name = given.has("vary") ? "vary" : "target"; // its name up to release 0.7

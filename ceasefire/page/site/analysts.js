@@ -2,7 +2,7 @@
 
 import { USUAL, one } from "./address.js";
 import { plainFramework, plainSetting } from "./assumptions.js";
-import { $, api, files, json, make, save, waiting } from "./dom.js";
+import { $, api, files, json, knownSettings, make, save, waiting } from "./dom.js";
 import { checkFields, field, frameworkFields, labelled, search } from "./settings.js";
 
 const quoted = (text) => (/^[\w./:=,+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
@@ -90,9 +90,10 @@ export function analysts({ watch, ask, place }) {
   function downloads() {
     const name = () => `ceasefire-${run.seed}-${run.replication}`;
     const log = () => busy("downloads", async () => { save(`${name()}.jsonl`, await api("log", asked(run))); });
+    const data = (file) => busy("downloads", async () => { save(`${file}.json`, JSON.stringify(await json(`data/${file}.json`))); }, "Loading");
     part("downloads").lastChild.replaceChildren(
-      row(...(files ? [] : [button("Event log of the replay (JSON Lines)", log)]), button("Its replay (JSON)", () => save(`${name()}.json`, JSON.stringify(run))),
-        ...["answers", "settings"].map((each) => button(`All ${each} (JSON)`, async () => save(`${each}.json`, JSON.stringify(await json(`data/${each}.json`)))))),
+      row(run && !files ? button("Event log of the replay (JSON Lines)", log) : "", run ? button("Its replay (JSON)", () => save(`${name()}.json`, JSON.stringify(run))) : "",
+        ...["answers", "settings"].map((each) => button(`All ${each} (JSON)`, () => data(each)))),
       make("p", { textContent: "Tables, figures and workbooks come from the command line:" }),
       make("pre", { tabIndex: 0, textContent: "ceasefire sweep reliability\nceasefire effects results/FOLDER\nceasefire report results/FOLDER\nceasefire --help" }),
       make("p", { textContent: "To inspect any agent at any hour, add your own panel to the Mesa dashboard:" }),
@@ -101,8 +102,10 @@ export function analysts({ watch, ask, place }) {
 
   const parts = { settings, framework, briefing, downloads };
   async function fill(name) {
-    known ??= await json("data/settings.json");
-    await busy(name, () => parts[name](), "Loading");
+    await busy(name, async () => {
+      known = await knownSettings();
+      await parts[name]();
+    }, "Loading");
   }
   for (const name of Object.keys(parts)) {
     part(name).append(make("p", { role: "status" }), make("div", { id: name === "settings" ? "form" : "" }));
@@ -113,11 +116,11 @@ export function analysts({ watch, ask, place }) {
     });
   }
   const tools = {
-    /** Fill the form with the settings of the replay. */
+    /** Fill the form with the settings of the replay, also if none was `found` for them. */
     follow(view, found) {
       run = found;
-      mine = one({ ...view, version: null, fixed_parameters: view.fixed_parameters || view.version !== null, settings: { ...found.fitted, ...view.settings } });
-      numbers = { seed: run.seed, replication: run.replication };
+      mine = one({ ...view, version: null, fixed_parameters: view.fixed_parameters || view.version !== null, settings: { ...found?.fitted, ...view.settings } });
+      numbers = { seed: view.seed, replication: view.replication };
       if (drawn.settings) fill("settings");
     },
     /** Open one of the tools. */

@@ -1,17 +1,19 @@
 // Show an answer of the library, as ceasefire/page/answer.py sends it. "Ask" and the results folders share this.
 
-import { files, make, save, table } from "./dom.js";
+import { failure, files, make, save, table } from "./dom.js";
 import { png } from "./download.js";
 
-/** `memo()` fetches the Word file in Base64, and `failed(error)` says why it could not. */
-function downloads({ chart, numbers, csv, code }, { memo, failed }) {
+/** `memo()` fetches the Word file in Base64. */
+function downloads({ chart, numbers, csv, code }, memo) {
+  const said = make("span", { role: "status" });
   const button = (textContent, onclick, className = "") => make("button", { textContent, onclick, className });
   async function saveMemo({ target }) {
     target.textContent = "Writing the memo …";
+    said.replaceChildren();
     try {
       save("ceasefire-memo.docx", Uint8Array.from(atob(await memo()), (letter) => letter.charCodeAt(0)));
     } catch (error) {
-      failed(error);
+      said.replaceChildren(failure(error, () => target.click(), "The memo could not be written. "));
     }
     target.textContent = "Memo (Word)";
   }
@@ -21,7 +23,8 @@ function downloads({ chart, numbers, csv, code }, { memo, failed }) {
     button("Tidy data (CSV)", () => save("ceasefire-table.csv", csv)),
     chart ? button("Chart (PNG)", async () => save("ceasefire-chart.png", await png(chart))) : "",
     chart ? button("Chart (SVG)", () => save("ceasefire-chart.svg", chart)) : "",
-    button("Python code", () => save("ceasefire_question.py", code)));
+    button("Python code", () => save("ceasefire_question.py", code)),
+    said);
 }
 
 function partView({ label, lines, items }) {
@@ -45,12 +48,12 @@ export function exhibitView({ question, above, tables, below }) {
 }
 
 /** Return the elements of an answer. A provisional one has no `csv`, and so gets no downloads. */
-export function answerView(answer, actions) {
+export function answerView(answer, memo) {
   const { advice, untitled, title, csv } = answer;
   return [
     exhibitView(answer),
     ...advice.map(adviceView),
-    csv ? downloads(answer, actions) : "",
+    csv ? downloads(answer, memo) : "",
     untitled ? make("div", { className: "chart", tabIndex: 0 }, make("img", { src: `data:image/svg+xml,${encodeURIComponent(untitled)}`, alt: title })) : "",
   ];
 }

@@ -1,8 +1,8 @@
 // The plan designer: sentences with drop-downs, and a comparison of the result with the reported plan.
 
-import { toolNote, toolSettings } from "./address.js";
+import { toolSettings } from "./address.js";
 import { exhibitView } from "./answer.js";
-import { assumptions, assumptionsText, plainFramework, plainSetting } from "./assumptions.js";
+import { assumptions, plainFramework, plainSetting } from "./assumptions.js";
 import { MEASURES, PLAN, TIERS, changed, decode, encode, field, form, same, toml } from "./design.js";
 import { $, all, api, files, latest, make, save, shape, waiting } from "./dom.js";
 import { downloads } from "./download.js";
@@ -22,16 +22,16 @@ function bars(title, plans, key, scale) {
     shape("text", { y: 14, class: "b" }, title), shape("line", { y1: 24, y2: 24, x2: "100%", class: "ink" }), ...rows);
 }
 
-function result(answer, assumed) {
-  const { above, below, plans } = answer;
+function result(answer) {
+  const { above, below, plans, assumed } = answer;
   const [title] = above[0].lines;
   const charts = [bars("Cease-fires that last a year", plans, "survival", 1),
     bars("Risk of direct war, per year", plans, "war", Math.max(0.01, ...plans.flatMap((each) => each.war.numbers)))];
-  const key = `Lines and brackets in the chart are 90% intervals. ${assumed}`;
-  const caveats = [...above, ...below].filter(({ label }) => ["Warning", "Rests on"].includes(label)).flatMap(({ lines }) => lines);
+  const key = [...plans.map(({ label, changes }) => `“${label}” is ${changes}.`), assumed, "Lines and brackets in the chart are 90% intervals."].join(" ");
+  const caveats = [...above, ...below].filter(({ label }) => ["Warning", "Rests on"].includes(label)).flatMap(({ label, lines }) => [`${label}:`, ...lines]);
   const note = [key, ...caveats].join(" "); // a downloaded chart stands alone
-  const rows = [["plan", ...["survival", "direct_war"].flatMap((each) => [each, `${each}_p05`, `${each}_p95`]), "assumptions"],
-    ...plans.map((each) => [each.label, ...each.survival.numbers, ...each.war.numbers, assumed])];
+  const rows = [["plan", ...["survival", "direct_war"].flatMap((each) => [each, `${each}_p05`, `${each}_p95`]), "framework", "assumptions"],
+    ...plans.map((each) => [each.label, ...each.survival.numbers, ...each.war.numbers, each.changes, assumed])];
   return [exhibitView(answer), make("div", { className: "two" }, ...charts), make("p", { className: "note" }, key),
     downloads("your-plan", () => ({ title, note, charts, rows }))];
 }
@@ -39,11 +39,12 @@ function result(answer, assumed) {
 export function designer(view, { remember, watch }) {
   let plan = PLAN;
   const updates = []; // each function brings one element up to date, so that keyboard focus is never lost
-  const withPlan = () => ({ ...view, response: "plan" }); // a design is always compared with the plan
   function request() {
-    const assumed = assumptions(withPlan(), view.tool_model);
+    const assumed = assumptions({ ...view, response: "plan" }, view.tool_model); // a design is always compared with the plan
     return { ...assumed, settings: { ...assumed.settings, ...toolSettings(view) }, text: toml(plan) };
   }
+
+  const isCompared = () => latest.design?.question === JSON.stringify(request());
 
   function use(next) {
     plan = next;
@@ -108,10 +109,9 @@ export function designer(view, { remember, watch }) {
     for (const update of updates) update();
     const { framework, settings } = request();
     $("#design-command").textContent = ["ceasefire compare", FILE, plainFramework(framework), ...Object.entries(settings).map((pair) => `--set ${plainSetting(pair).join("=")}`)].join(" ");
-    const current = latest.design?.question === JSON.stringify(request());
-    $("#design-result").replaceChildren(...(current ? result(latest.design.answer, `${assumptionsText(withPlan())} ${toolNote(view)}`.trim()) : []));
-    const status = latest.design && !current && !files ? "Your plan or your assumptions have changed. Compare again to see the effect." : "";
-    Object.assign($("#design-status"), { className: "", textContent: status });
+    $("#design-result").replaceChildren(...(isCompared() ? result(latest.design.answer) : []));
+    const status = latest.design && !isCompared() && !files ? "Your plan or your assumptions have changed. Compare again to see the effect." : "";
+    $("#design-status").textContent = status;
     return status;
   }
 
@@ -121,5 +121,9 @@ export function designer(view, { remember, watch }) {
   Object.assign($("#design-watch"), { hidden: files, onclick: () => watch({ ...request(), replication: view.replication }) });
   $("#design-save").onclick = () => save(FILE, toml(plan));
   $("#design-reset").onclick = () => use(PLAN);
-  return { assume: draw, show() { plan = decode(view.design); draw(); } };
+  return {
+    assume: draw,
+    show() { plan = decode(view.design); draw(); },
+    unsaved: () => !isCompared() && "The file has your plan but no result, because the plan has not been compared.",
+  };
 }

@@ -25,6 +25,21 @@ export const table = (head, rows) => make("div", { className: "table", tabIndex:
 
 export const link = (textContent, onclick, more = {}) => make("button", { className: "link", type: "button", textContent, onclick, ...more });
 
+/** Return the parts of a text in which commands stand between backticks, with the commands as code. */
+export const prose = (text) => text.split(/`([^`]+)`/).map((part, k) => (k % 2 ? make("code", {}, part) : part));
+
+/** An error that repeating the same request would not mend. */
+export class Refusal extends Error {}
+/** Return an element that says what went wrong. Unless the `error` is a refusal, it has a button that calls `retry`. */
+export const failure = (error, retry, opening = "") => make("span", { className: "error" }, opening, ...prose(error.message), " ",
+  error instanceof Refusal ? "" : link("Try again", () => retry()));
+
+/** Return a function that shares the result of `load` among its callers. A failure is not kept. */
+function once(load) {
+  let loading;
+  return () => loading ??= load().catch((error) => { loading = undefined; throw error; });
+}
+
 export function save(name, text) {
   const address = URL.createObjectURL(new Blob([text]));
   make("a", { href: address, download: name }).click();
@@ -43,38 +58,39 @@ export function optional(use) {
 /** Whether this is a static export, which has no server to simulate. */
 export const files = "files" in document.documentElement.dataset;
 
-async function read(answer) {
-  const body = await answer.json().catch(() => ({}));
-  if (!answer.ok) throw new Error(body.error ?? `${answer.status} ${answer.statusText}`);
-  return body;
+/** Return the server's response. If there is none, or it reports an error, throw one that a visitor can read. */
+export async function fetched(address, options) {
+  const response = await fetch(address, options).catch(() => { throw new Error("The server does not answer. Check that it is still running."); });
+  if (response.ok) return response;
+  const { error = `The server reports an error (${response.status} ${response.statusText}).` } = await response.json().catch(() => ({}));
+  throw response.status === 400 ? new Refusal(error) : new Error(error);
 }
 /** Return JSON data that is embedded in the page, or null. */
 export const embedded = (id) => JSON.parse(document.getElementById(id)?.textContent ?? "null");
 /** Return a data file, fetching it only if it is not embedded. */
-export const json = async (address) => embedded(address) ?? read(await fetch(address));
+export const json = async (address) => embedded(address) ?? (await fetched(address)).json();
+/** Return the description of all settings, frameworks and quantities. */
+export const knownSettings = once(() => json("data/settings.json"));
 /** In a downloaded page: the address of its view, and the model's answers that the view needs. */
 export const sent = embedded("sent");
 /** The latest request and response of the endpoints that a downloaded page needs. */
 export const latest = { run: null, why: null, ask: null, design: null, talks: null, ...sent?.answers };
-const unreachable = () => { throw new Error("The server does not answer. Check that it is still running."); };
-const post = async (name, data = {}, signal = null) => read(await fetch(`api/${name}`, { method: "POST", body: JSON.stringify(data), signal }).catch(unreachable));
+const post = async (name, data = {}, signal = null) => (await fetched(`api/${name}`, { method: "POST", body: JSON.stringify(data), signal })).json();
 
-let ready;
-async function prepared() {
+const prepared = once(async () => {
   for (;;) {
-    const { ready: done, done: count, of } = await post("status");
-    $("#busy").textContent = done ? "" : `Loading the model (the first start also compiles it)${of ? `: ${count} of ${of} functions` : ""} …`;
+    const { ready: done, done: count, of } = await post("status").finally(() => $("#busy").replaceChildren());
     if (done) return;
+    $("#busy").textContent = `Loading the model (the first start also compiles it)${of ? `: ${count} of ${of} functions` : ""} …`;
     await new Promise((resolve) => { setTimeout(resolve, 700); });
   }
-}
+});
 
 /** Call an endpoint of the server, after waiting until the model is loaded. If `signal` aborts, the server drops the request. */
 export async function api(name, data, signal) {
   if (latest[name]?.question === JSON.stringify(data ?? {})) return latest[name].answer;
-  if (files) throw new Error("This copy of the web app cannot simulate. Run “ceasefire app” on your own computer.");
-  ready ??= prepared().catch((error) => { ready = undefined; throw error; });
-  await ready;
+  if (files) throw new Refusal("This copy of the web app cannot simulate. Run `ceasefire app` on your own computer.");
+  await prepared();
   const answer = await post(name, data, signal);
   const isComplete = name !== "ask" || answer.answer?.csv; // "ask" also returns progress and provisional answers
   if (name in latest && isComplete) latest[name] = { question: JSON.stringify(data), answer };
@@ -82,11 +98,14 @@ export async function api(name, data, signal) {
 }
 
 const newest = new WeakMap(); // the controller of the latest work that each element reports on
-/** Await `work(signal)`. The element `said` shows the expected wait, and then the returned text or the error. Newer work aborts `signal`. */
-export async function waiting(said, work, word = "Simulating") {
+/**
+ * Await `work(signal)`. The element `said` shows the expected wait, and then the returned text or the `failure`.
+ * Newer work aborts `signal`.
+ */
+export async function waiting(said, work, word = "Simulating", retry = () => waiting(said, work, word)) {
   newest.get(said)?.abort();
   const { signal } = newest.set(said, new AbortController()).get(said);
-  Object.assign(said, { className: "", textContent: `${word} …` });
+  said.textContent = `${word} …`;
   let [over, step, earlierSteps] = [false, 0, 0];
   const follow = async () => {
     const { done, of, ahead, seconds } = over || files ? {} : await post("status").catch(() => ({}));
@@ -102,9 +121,9 @@ export async function waiting(said, work, word = "Simulating") {
   setTimeout(follow, 300);
   try {
     const text = await work(signal);
-    if (!signal.aborted) said.textContent = text ?? "";
+    if (!signal.aborted) said.replaceChildren(...prose(text ?? ""));
   } catch (error) {
-    if (!signal.aborted) Object.assign(said, { className: "error", textContent: error.message });
+    if (!signal.aborted) said.replaceChildren(failure(error, retry));
   }
   over = true;
 }

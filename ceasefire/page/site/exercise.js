@@ -41,7 +41,7 @@ async function show(address) {
     if (view === "cards") await showCards();
     if (view === "key") await showKey();
     if (view === "results") await showResults($("#links").value);
-  });
+  }, "Simulating", () => show(address));
   if (own !== turn) return;
   $("#screen").replaceChildren(...elements);
   $("#screen").inert = false;

@@ -4,7 +4,7 @@ import { read, write } from "./address.js";
 import { analysts } from "./analysts.js";
 import { ask } from "./ask.js";
 import { SURVIVAL } from "./assumptions.js";
-import { $, all, json, optional, sent } from "./dom.js";
+import { $, all, failure, json, optional, prose, sent } from "./dom.js";
 import { designer } from "./designer.js";
 import { explainer } from "./explainer.js";
 import { folders } from "./folders.js";
@@ -82,7 +82,7 @@ const tools = analysts({
 });
 const ownResults = folders(view, { remember, watch });
 
-share(() => write(view), player.complete);
+share(view, { ask: ownQuestion, design, seat: game, stage: player, talks });
 
 theme();
 
@@ -91,6 +91,7 @@ addEventListener("click", (event) => { // following a link within the page would
   if (!anchor || event.ctrlKey || event.metaKey || event.shiftKey) return;
   event.preventDefault();
   const target = $(anchor.getAttribute("href"));
+  if (target.id === "folders") Object.assign(view, { folder: "", about: "" }); // the menu opens the newest
   remember("push", target.closest("section").id);
   if (target.matches("details")) target.open = true;
   scrollToSection(target.id);
@@ -107,7 +108,7 @@ $("#guess input").onkeydown = ({ key }) => { if (key === "Enter") $("#reveal").c
 
 /** Show the view of an address. A new link scrolls to its section; for Back and Forward the browser restores the position. */
 async function begin(address, isNew) {
-  const { view: found, mended, notes, isRefused } = await read(address);
+  const { view: found, mended, notes, isRefused, error } = await read(address).catch(async (each) => ({ ...await read(""), isRefused: true, error: each }));
   Object.assign(view, found);
   reveal(view.at);
   question.show();
@@ -115,7 +116,7 @@ async function begin(address, isNew) {
   design.show();
   if (view.square !== found.square) mended.push("square");
   if (mended.length) notes.push(`This link had unknown or out-of-range values, which were corrected: ${mended.join(", ")}.`);
-  $("#notice").textContent = notes.join(" ");
+  $("#notice").replaceChildren(...(error ? [failure(error, () => begin(address, true), "This link could not be opened. ")] : prose(notes.join(" "))));
   if (view.part === "sure") $("#sure").open = true;
   if (isNew && address && address !== "guess") scrollToSection(view.at);
   ownQuestion.show();

@@ -48,7 +48,7 @@ function panel(side, { proposals, circled, summaries }, { ticks, y }) {
     ...rings);
 }
 
-function figure(found) {
+function figure(found, command) {
   const { finding, proposals, summaries } = found;
   if (!proposals.length) return [make("p", { className: "note" }, "The talks end before any proposal is made, so there is no chart.")];
   const sides = Object.keys(SIDES);
@@ -57,7 +57,7 @@ function figure(found) {
   const key = ["Line: the side’s demand, the least that it would accept. Filled dot: it accepts. Open dot: it refuses. Cross: a red line rules the proposal out. Ring: the terms that are agreed in the end.", ...found.chart_notes].join(" ");
   const rows = [["round", "day", "gain_russia", "gain_ukraine", "accepted_by", "demand_russia", "demand_ukraine"],
     ...proposals.map((each) => [each.round, each.day, each.Russia, each.Ukraine, each.accepted.join(" "), each.demand_Russia, each.demand_Ukraine])];
-  const note = [...Object.values(summaries), key].join(" ");
+  const note = [...Object.values(summaries), key, `One negotiation: ${command}`].join(" ");
   return [make("p", {}, make("b", {}, `${finding}.`)), ...sides.flatMap((side, k) => [charts[k], make("p", { className: "note" }, summaries[side])]),
     make("p", { className: "note" }, key), downloads("negotiation", () => ({ title: finding, note, charts, rows }))];
 }
@@ -66,14 +66,16 @@ function outcome(found, command, versionNote) {
   const { title, answer, notes, terms, usual, lines } = found;
   return [
     make("h3", { className: "finding" }, title),
-    make("div", { className: "beside" }, make("div", {}, ...[...answer.slice(0, 2), usual].map((text) => make("p", {}, text))), make("figure", {}, ...figure(found))),
+    make("div", { className: "beside" }, make("div", {}, ...[...answer.slice(0, 2), usual].map((text) => make("p", {}, text))), make("figure", {}, ...figure(found, command))),
     terms.length ? make("details", {}, make("summary", {}, "The agreed terms"), table(["Issue", "Who conceded", "Agreed"], terms)) : "",
     make("p", { className: "note" }, `This is one ${precomputed ? "precomputed" : "simulated"} negotiation, and others end differently. ${[...answer.slice(2), ...notes, versionNote].join(" ")} `,
       link("Download the transcript", () => save("negotiation.txt", lines.join("\n"))), " or run ", make("code", {}, command))];
 }
 
 export function negotiation(view, { remember }) {
+  let shown = null; // the replication of the negotiation on the screen
   async function show() {
+    shown = null;
     $("#negotiate").textContent = view.talks === null ? "Show a negotiation" : "Show another negotiation";
     if (view.talks === null) return $("#negotiation").replaceChildren();
     const { talks, seed, scenario } = precomputed ? { talks: view.talks, seed: "1", scenario: "baseline" } : view;
@@ -81,7 +83,9 @@ export function negotiation(view, { remember }) {
       const found = precomputed?.[talks] ?? await api("talks", { scenario, seed, replication: String(talks), settings: toolSettings(view) }, signal);
       const options = [scenario !== "baseline" && `--scenario ${scenario}`, view.tool_model && `--set model_version=${view.tool_model}`];
       const command = [`ceasefire talks --seed ${seed} --replication ${talks}`, ...options.filter(Boolean)].join(" ");
-      if (talks === view.talks) $("#negotiation").replaceChildren(...outcome(found, command, toolNote(view)));
+      if (talks !== view.talks) return;
+      $("#negotiation").replaceChildren(...outcome(found, command, toolNote(view)));
+      shown = talks;
     });
   }
   $("#negotiate").onclick = () => {
@@ -89,5 +93,5 @@ export function negotiation(view, { remember }) {
     remember("replace", "talks");
     show();
   };
-  return { show };
+  return { show, unsaved: () => shown !== view.talks && "The file lacks this negotiation, because it has not been simulated." };
 }

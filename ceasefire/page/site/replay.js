@@ -2,7 +2,7 @@
 
 import { OPENING, isUsual, one } from "./address.js";
 import { PRESETS, assumptionsText, isSpecial, storedAnswer } from "./assumptions.js";
-import { $, api, files, json, link, make } from "./dom.js";
+import { $, Refusal, api, failure, files, json, link, make } from "./dom.js";
 import { downloads } from "./download.js";
 import { stage } from "./stage.js";
 
@@ -45,6 +45,7 @@ export function replay(view, { remember, follow }) {
       if (!stored(view)) pending = pending.catch(() => {}).then(() => turn === opened && api("run", asked()));
       const found = await (stored(view) ? json(`data/run-${stored(view)}.json`) : pending);
       if (turn !== opened) return;
+      $("#stage").classList.remove("failed");
       $("#why").dataset.open = "";
       $("#why").replaceChildren();
       $("#saves").replaceChildren();
@@ -59,12 +60,12 @@ export function replay(view, { remember, follow }) {
       follow(run);
     } catch (error) {
       if (turn !== opened) return;
-      if (!$("#log li") && stored(view) !== stories[0].run) { // a link that cannot be rebuilt here still gets a player
-        Object.assign(view, one({}), OPENING);
-        await open();
-        error.message = `The cease-fire of this link cannot be shown; this is another one. ${error.message}`;
-      }
-      $("#which").replaceChildren(make("span", { className: "error", textContent: error.message }));
+      player.pause();
+      $("#stage").classList.add("failed"); // hides the player, which has another cease-fire
+      $("#stage-title").textContent = "This cease-fire cannot be shown";
+      $("#which").replaceChildren(failure(error, () => open("", hour)));
+      $("#stage-assumptions").replaceChildren(link("Watch a precomputed cease-fire instead", () => watch(OPENING)));
+      follow(null);
     }
   }
 
@@ -111,7 +112,7 @@ export function replay(view, { remember, follow }) {
     try {
       shown.why ??= await api("why", asked());
     } catch (error) {
-      if (shown === run) box.replaceChildren(`${error.message} `, link("Try again", why));
+      if (shown === run) box.replaceChildren(failure(error, why));
       return;
     }
     if (shown !== run) return;
@@ -143,18 +144,19 @@ export function replay(view, { remember, follow }) {
   }
 
   async function another(ending) {
+    $("#another-status").replaceChildren();
     try {
       const number = Number(view.replication);
       const ready = stories.map((each) => ({ ...each, number: Number(each.run.split("-")[1]) }))
         .filter((each) => !ending || each.ending !== "survived").sort((a, b) => a.number - b.number);
       const next = files ? { replication: String((ready.find((each) => each.number > number) ?? ready[0]).number) } : await api("next", asked({ ending }));
-      if (!next.replication) throw new Error("None of the next 2,000 cease-fires ends early.");
+      if (!next.replication) throw new Refusal("None of the next 2,000 cease-fires ends early.");
       if (files) Object.assign(view, one({}), OPENING); // changed settings are stored for the first cease-fire alone
       view.replication = next.replication;
       await open("push");
       if (run) player.play(true);
     } catch (error) {
-      $("#which").replaceChildren(make("span", { className: "error", textContent: error.message }));
+      $("#another-status").replaceChildren(failure(error, () => another(ending)));
     }
   }
   $("#log").after(downloads("replay", () => ({
@@ -176,6 +178,7 @@ export function replay(view, { remember, follow }) {
     watch,
     pause: player.pause,
     describe: which,
+    unsaved: () => !run && "The file has no replay of this cease-fire, because it has not been simulated.",
     assume() {
       if (files) return;
       if (assumed === JSON.stringify(assumptions())) {

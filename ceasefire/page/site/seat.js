@@ -3,7 +3,7 @@
 
 import { isUsual, needsServer } from "./address.js";
 import { assumptions } from "./assumptions.js";
-import { $, all, api, files, json, link, make } from "./dom.js";
+import { $, Refusal, all, api, failure, files, json, link, make } from "./dom.js";
 import { capital, lanes } from "./lanes.js";
 import { map, sectorLabel } from "./map.js";
 
@@ -56,14 +56,14 @@ function debriefView({ ending, choices, briefing }, { estimate, retake, precompu
     const item = make("details", { className: "seat-decision" }, make("summary", {}, make("b", {}, `${k + 1}. ${capital(when)}. `), `${title} You chose: `, make("b", {}, chosen)),
       body, link("Take this decision again", () => retake(choices.slice(0, k))));
     item.ontoggle = async () => {
-      if (!item.open || $(":not(.error)", body)) return;
+      if (!item.open || (body.firstChild && !$(".error", body))) return;
       body.replaceChildren(paragraph("Simulating each option …", "note"));
       const view = async (preview) => optionsView(await estimate(choices.slice(0, k), preview), choices[k], precomputed);
       try {
         if (!precomputed) body.replaceChildren(...await view(true), paragraph("These are first estimates. Simulating more runs …", "note seat-refining"));
         body.replaceChildren(...await view(false));
       } catch (error) {
-        body.replaceChildren(paragraph(`${error.message} Close and reopen this decision to try again.`, "error"));
+        body.replaceChildren(make("p", {}, failure(error, item.ontoggle)));
       }
     };
     item.open = precomputed || k === 0;
@@ -88,7 +88,8 @@ export function seat(view, { remember }) {
   /** Return the standing orders that apply up to a decision, as pairs of the decision after which each was given and the order. */
   const orders = (last = Infinity) => view.orders.split(".").filter(Boolean).map((each) => each.split("-")).filter(([after]) => !(after > last));
   const joined = (pairs) => pairs.map((pair) => pair.join("-")).join(".");
-  const status = (textContent, className = "") => Object.assign($("#seat-status"), { textContent, className });
+  const lastOrder = (pairs) => pairs.at(-1)?.[1] ?? "model";
+  const status = (message) => $("#seat-status").replaceChildren(message);
 
   function request(made, more) {
     const [seed, replication] = view.game.split("-");
@@ -110,9 +111,9 @@ export function seat(view, { remember }) {
   function load(finish) {
     view.v ||= FRESH.v;
     view.game ||= FIRST_GAME;
-    if (files && !hasCurrentModel()) throw new Error(needsServer("another version of the model"));
+    if (files && !hasCurrentModel()) throw new Refusal(needsServer("another version of the model"));
     if (!isStored()) return api("seat", request(choices(), { finish }));
-    if (!Object.hasOwn(stored.screens, view.choices)) throw new Error("These choices are not possible in this cease-fire.");
+    if (!Object.hasOwn(stored.screens, view.choices)) throw new Refusal("These choices are not possible in this cease-fire.");
     return stored.screens[view.choices];
   }
 
@@ -140,8 +141,8 @@ export function seat(view, { remember }) {
     ].filter(Boolean).join(" ");
   }
 
-  /** Show the screen that the view names, and return whether that succeeded. On failure, restore the view `before`. */
-  async function show(finish = false, before = null) {
+  /** Show the screen that the view names, and return whether that succeeded. A failure keeps the link, or restores the view `before`. */
+  async function show(finish = false, before = null, retry = reopen) {
     const own = ++turn;
     assumed = JSON.stringify(assumptions(view));
     status(view.seat && "Simulating …");
@@ -154,39 +155,47 @@ export function seat(view, { remember }) {
       return true;
     } catch (error) {
       if (own !== turn) return false;
-      Object.assign(view, before ?? { ...NO_SEAT, game: "" });
-      if (!before) render(null);
-      status(`${before ? "That step failed." : "This game cannot be opened."} ${error.message}`, "error");
+      if (before) Object.assign(view, before);
+      else render(null);
+      status(failure(error, retry, before ? "That step failed. " : "This game cannot be opened. "));
       return false;
     }
   }
 
-  function change(changes, finish = false) {
+  async function reopen() {
+    if (await show()) remember("replace");
+  }
+
+  function change(changes, finish, retry) {
     const before = Object.fromEntries([...Object.keys(NO_SEAT), "game"].map((key) => [key, view[key]]));
     Object.assign(view, changes);
-    return show(finish, before);
+    return show(finish, before, retry);
   }
 
   async function go(changes, finish = false) {
-    if (!await change(changes, finish)) return;
+    if (!await change(changes, finish, () => go(changes, finish))) return;
     remember("push", "seat");
     $("#seat-step").scrollIntoView();
     $("#seat-title").focus({ preventScroll: true });
   }
 
-  for (const button of all("[data-seat]")) button.onclick = () => go({ seat: button.dataset.seat, ...FRESH });
+  /** Start a game. If the seats are offered because a link's game cannot be opened, its cease-fire is not kept. */
+  const take = (party) => go({ seat: party, game: view.seat ? "" : view.game, ...FRESH });
+  for (const button of all("[data-seat]")) button.onclick = () => take(button.dataset.seat);
   if (!files) {
     $("#seat-state").append(...stored.states.map(([code, name]) => new Option(name, code)));
-    $("#seat-as-state").onclick = () => go({ seat: $("#seat-state").value, ...FRESH });
+    $("#seat-as-state").onclick = () => take($("#seat-state").value);
   }
   $("#seat-finish").onclick = () => go({}, true);
-  $("#seat-order").onchange = async ({ target }) => {
+  async function giveOrder(order) {
     const made = choices().length;
     const after = made && made + 1; // an order given at the first decision applies from the start
     const earlier = orders(after - 1);
-    const isChange = target.value !== (earlier.at(-1)?.[1] ?? "model");
-    if (await change({ orders: joined(isChange ? [...earlier, [after, target.value]] : earlier) })) remember("replace", "seat");
-  };
+    const given = order === lastOrder(earlier) ? earlier : [...earlier, [after, order]];
+    if (await change({ orders: joined(given) }, false, () => giveOrder(order))) remember("replace", "seat");
+    else $("#seat-order").value = lastOrder(orders());
+  }
+  $("#seat-order").onchange = ({ target }) => giveOrder(target.value);
   $("#seat-again").onclick = () => go({ choices: "", orders: joined(orders(0)) });
   $("#seat-another").onclick = () => go({ game: view.game.replace(/\d+$/, (number) => Number(number) + 1), ...FRESH, orders: joined(orders(0)) });
   $("#seat-leave").onclick = () => go(NO_SEAT);
@@ -195,6 +204,7 @@ export function seat(view, { remember }) {
 
   return {
     show: () => show(),
+    unsaved: () => view.seat && !isStored() && "The file does not have this game, which needs a server. To keep its debrief, print it.",
     async assume() {
       if (files || assumed === JSON.stringify(assumptions(view))) return;
       const isAbsent = !view.seat || (view.seat === "usa" && view.us === "without");

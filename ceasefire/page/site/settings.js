@@ -1,7 +1,7 @@
 // Form fields for the model's settings, and a search over all of them. `known` is data/settings.json.
 
 import { plainSetting } from "./assumptions.js";
-import { $, make } from "./dom.js";
+import { $, Refusal, make } from "./dom.js";
 import { isHeadcount, typedNumber, typedText } from "./numbers.js";
 import { omissionsIn, ranked } from "./search.js";
 
@@ -20,7 +20,7 @@ export function select(options, value, onchange, ariaLabel) {
 /** Throw an error that names the first invalid field of a form, if there is one. */
 export function checkFields(form) {
   const invalid = $("input:invalid", form);
-  if (invalid) throw new Error(`Correct the field “${$("b", invalid.parentElement).textContent}”. ${invalid.validationMessage}`);
+  if (invalid) throw new Refusal(`Correct the field “${$("b", invalid.parentElement).textContent}”. ${invalid.validationMessage}`);
 }
 
 /** Return a setting's label, with the unit in which it is typed if that is given. */

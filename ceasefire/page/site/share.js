@@ -1,6 +1,7 @@
 // The Share dialog: a link to the current view, and the whole page as one file or a results folder's memo.
 
-import { $, all, files, latest, make, save } from "./dom.js";
+import { write } from "./address.js";
+import { $, all, failure, fetched, files, latest, make, save } from "./dom.js";
 
 /** Return the parts of a note on who can use the address; none if anybody can. `isFolder`: the view is a results folder. */
 function advice(isFolder) {
@@ -12,8 +13,9 @@ function advice(isFolder) {
     make("code", {}, "ceasefire app --export FOLDER"), " writes the page as files."];
 }
 
-/** `address()` returns the URL fragment; `complete()` fetches the results that a downloaded file needs. */
-export function share(address, complete) {
+/** Each of the `tools`, by its section, returns from `unsaved()` a sentence on what a downloaded file would lack, if anything. */
+export function share(view, tools) {
+  const unsaved = () => tools[view.at]?.unsaved() || "";
   const [dialog, field, said] = [$("#sharing"), $("#sharing input"), $("#sharing [role=status]")];
   $("#close").onclick = () => dialog.close();
   for (const each of all("[data-share]")) {
@@ -21,9 +23,9 @@ export function share(address, complete) {
       const isFolder = !$("#folders").hidden; // a downloaded page cannot read a results folder
       $("#send").hidden = files || isFolder;
       $("#send-memo").hidden = !isFolder || !$("#folders .memo");
-      field.value = `${location.href.split("#")[0]}${address() && "#"}${address()}`;
+      field.value = `${location.href.split("#")[0]}${write(view) && "#"}${write(view)}`;
       const note = advice(isFolder);
-      said.replaceChildren(...(note.length ? note : ["Copy this address."]));
+      said.replaceChildren(...(note.length ? note : ["Copy this address."]), " ", make("b", {}, files ? "" : unsaved()));
       dialog.showModal();
       field.select();
       if (!note.length) navigator.clipboard?.writeText(field.value).then(() => { said.textContent = "The link is copied."; }, () => {});
@@ -33,17 +35,17 @@ export function share(address, complete) {
     dialog.close();
     $("#folders .memo").click();
   };
-  $("#send").onclick = async () => {
+  async function send() {
     try {
-      const [answer] = await Promise.all([fetch("ceasefire.html"), complete()]);
-      if (!answer.ok) throw new Error(`${answer.status} ${answer.statusText}`);
-      const page = await answer.text();
-      const view = JSON.stringify({ address: address(), answers: latest }).replaceAll("<", "\\u003c");
+      const [response] = await Promise.all([fetched("ceasefire.html"), tools.stage.complete()]);
+      const page = await response.text();
+      const sent = JSON.stringify({ address: write(view, true), answers: latest }).replaceAll("<", "\\u003c");
       const end = page.lastIndexOf("</body>");
-      save("ceasefire.html", `${page.slice(0, end)}<script type="application/json" id="sent">${view}</script>${page.slice(end)}`);
-      said.textContent = "The file ceasefire.html opens at this view, without a server.";
+      save("ceasefire.html", `${page.slice(0, end)}<script type="application/json" id="sent">${sent}</script>${page.slice(end)}`);
+      said.textContent = unsaved() ? `Saved as ceasefire.html. ${unsaved()}` : "The file ceasefire.html opens at this view, without a server.";
     } catch (error) {
-      said.textContent = `The file could not be made: ${error.message}`;
+      said.replaceChildren(failure(error, send, "The file could not be made. "));
     }
-  };
+  }
+  $("#send").onclick = send;
 }

@@ -213,7 +213,7 @@ export function stage({ ended, moved }) {
     go(24 * day);
   };
   $("#stage").addEventListener("keydown", (event) => {
-    if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest("#day, select, ol")) return;
+    if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest("#day, select, ol, .failed")) return;
     const act = {
       ArrowRight: () => next(1), ArrowLeft: () => next(-1), PageDown: () => next(1, true), PageUp: () => next(-1, true),
       ...(event.target.closest("button, summary") ? {} : { " ": () => play(!playing) }),

@@ -48,13 +48,15 @@ def folder_of(root: Path, name: object) -> Path:
 
     Raises
     ------
-    BadInput
+    CeasefireError
         If `root` has no such results folder, or it contains a symbolic link, which could point anywhere.
     """
     children = root.iterdir() if root.is_dir() else ()
     folder = next((path for path in children if path.name == name and _is_results_folder(path)), None)
     if folder is None:
-        raise BadInput("results folder", name, "one of the listed folders")
+        raise CeasefireError(
+            f"There is no results folder “{name}”. If it was moved or renamed, put it back or choose it from the list."
+        )
     if linked := next((path.name for path in folder.rglob("*") if path.is_symlink()), None):
         raise BadInput("results folder", name, f"a folder without links ({linked} is a link)")
     return folder

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
 from functools import lru_cache
 from pathlib import Path
 from typing import Any
@@ -21,8 +22,9 @@ from ceasefire.page.answer import answer_chart, answer_memo, answer_tables, answ
 from ceasefire.page.tools.folder_list import MOST_FOLDERS, folder_of
 from ceasefire.page.tools.folder_runs import replay_request, watchable_cases
 from ceasefire.page.tools.setting_list import SURVIVAL_LABELS
-from environment.errors import BadInput, CeasefireError
+from environment.errors import BadInput, CeasefireError, FolderInUse
 from experiments.storage.folder import read_provenance
+from experiments.storage.integrity import is_finished
 
 type Topics = dict[str, dict[str, str]]
 """The labels of quantities, by topic and name."""
@@ -55,13 +57,18 @@ def stored_answer(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
         return found | {"refusal": f"There is no chart: {fault}"}
 
 
-def stored_question(root: Path, data: Mapping[str, Any]) -> str:
-    """Return the question that a ``folder`` answers; empty if it cannot be opened, which `stored_answer` explains."""
+def stored_question(root: Path, data: Mapping[str, Any]) -> dict[str, str]:
+    """Return the ``question`` that a ``folder`` answers, or the ``obstacle`` to opening it, for the list of folders."""
     try:
         folder = folder_of(root, data.get("folder"))
-        return _question(folder, _last_change(folder))
     except CeasefireError:
-        return ""
+        return {"obstacle": "Cannot be opened"}
+    try:
+        return {"question": _question(folder, _last_change(folder))}
+    except FolderInUse:
+        return {"obstacle": "Still being written"}
+    except CeasefireError:
+        return {"obstacle": "Cannot be opened" if is_finished(folder) else "Unfinished"}
 
 
 def stored_run(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
@@ -71,12 +78,21 @@ def stored_run(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _last_change(folder: Path) -> int:
-    return max(path.stat().st_mtime_ns for path in (folder, *folder.rglob("*")))
+    latest = 0
+    for path in (folder, *folder.rglob("*")):
+        with suppress(FileNotFoundError):  # a running sweep renames its files
+            latest = max(latest, path.stat().st_mtime_ns)
+    return latest
 
 
 @lru_cache(maxsize=3)
 def _opened(folder: Path, last_change: int) -> ExperimentResults:
-    return open_result(folder)
+    try:
+        return open_result(folder)
+    except FolderInUse:
+        raise FolderInUse(
+            f"“{folder.name}” is still being written. Wait until its sweep has ended."
+        ) from None
 
 
 @lru_cache(maxsize=MOST_FOLDERS)
