@@ -26,7 +26,7 @@ VIEWS = {  # a link, what shows its result, and whether a file can have that
     "replay": ("partners=0.6&at=stage", "#which:has-text('60%')", True),
     "stored game": ("seat=usa", "#seat-step:has-text('Decision 1')", True),
     "other game": (SEAT, "#seat-step:has-text('You are Russia')", False),
-    "question": (QUESTION, "#more-answer .row", True),
+    "question": (QUESTION, "#more-answer:has(.row) .exhibit", True),
     "talks": ("talks=3", "#negotiation h3", True),
 }
 PROMISE = "opens at this view"

@@ -288,8 +288,8 @@ def test_a_downloaded_page_keeps_custom_settings_and_results(opened: Page, tmp_p
         friend = open_page(opened.context.new_page(), address)
     for part in ("#answer-title", "#more-answer .lead", "#which"):
         assert friend.inner_text(part) == opened.inner_text(part)
-    question = friend.inner_text("#more-answer h3")
-    assert "60%" in question and "incentive to attack is high" in question
+    exhibit = friend.inner_text("#more-answer .exhibit")
+    assert all(words in exhibit for words in ("60%", "incentive to attack", "high"))
     assert friend.is_visible("#more-answer img")
 
 
