@@ -14,45 +14,10 @@ from analysis.results.study_results import Results
 from ceasefire.page.article.answers import DATA, fingerprint, questions, renew_texts, with_texts
 from ceasefire.page.article.first_section import USUAL as USUAL_POSITION
 from ceasefire.page.article.first_section import headline
-from ceasefire.page.article.texts import ARMS, in_hundred, more, moved, reply, risk
+from ceasefire.page.article.texts import ARMS, MEANING, in_hundred, risk
 from ceasefire.page.ask.controls import FURTHER_QUESTIONS
 from ceasefire.page.document import served_page
 from ceasefire.page.estimates import ARMS as TABLE_ARMS
-
-
-def answer(now: float, more: tuple[float, float | None, float | None]) -> dict[str, Any]:
-    arms = {
-        name: {"holds": [now, now, now], "more": more, "small": 60.0, "kept": 0.4, "attacks": 0.5}
-        for name in ARMS
-    }
-    return {**arms, "best": {**arms, "added": [0.08, 0.01, 0.2]}}
-
-
-USUAL = answer(0.9, (0.0, 0.0, 0.0))
-
-
-@pytest.mark.parametrize(
-    ("now", "more", "words"),
-    [
-        (0.8, (-0.1, -0.12, -0.08), "80 in 100 last a year, compared with 90 by default. Survival falls"),
-        (0.95, (0.05, 0.03, 0.07), "95 in 100 last a year, compared with 90 by default. Survival rises"),
-        (
-            0.902,
-            (0.002, 0.001, 0.003),
-            "90 in 100 last a year. Survival changes by less than one percentage point.",
-        ),
-        (
-            0.902,
-            (0.002, -0.001, 0.005),
-            "90 in 100 last a year. Survival changes by less than one percentage point.",
-        ),
-        (0.91, (0.01, -0.01, 0.03), "90 by default. These runs cannot tell"),
-        (0.91, (0.01, None, None), "90 by default. These runs cannot tell"),
-        (0.9, (0.0, 0.0, 0.0), "the same as by default"),
-    ],
-)
-def test_a_sentence_follows_the_sign_and_size_of_an_effect(now: float, more: Any, words: str) -> None:
-    assert words in moved("plan", answer(now, more), USUAL)
 
 
 def test_a_share_is_not_rounded_to_0_or_100() -> None:
@@ -63,8 +28,6 @@ def test_a_share_is_not_rounded_to_0_or_100() -> None:
 def test_every_question_of_the_page_has_an_answer() -> None:
     asked = set(re.findall(r'data-q="(\w+)"', served_page()))
     assert asked and asked <= {*questions(), *FURTHER_QUESTIONS}
-    for key in set(questions()) - {"plan"}:
-        assert reply(key, answer(0.8, (-0.1, -0.12, -0.08)), USUAL)
 
 
 @pytest.fixture(scope="module")
@@ -72,10 +35,7 @@ def stored() -> dict[str, Any]:
     return json.loads((DATA / "answers.json").read_text("utf-8"))
 
 
-def test_a_difference_shows_its_direction_and_no_unknown_range() -> None:
-    assert more([-0.05, -0.1, -0.02]) == "5 fewer (2 to 10)"
-    assert more([0.09, None, None]) == "9 more"
-    assert more([0.01, -0.02, 0.04]) == "1.0 more (2.0 fewer to 4.0 more)"
+def test_a_risk_shows_no_unknown_range() -> None:
     assert [risk([0.007, 0.005, 0.02]), risk([0.0002, None, None])] == ["0.7% (0.5 to 2.0)", "<0.1%"]
 
 
@@ -109,7 +69,7 @@ def test_the_headline_is_what_compare_prints(stored: dict[str, Any], default_com
         row = results.table.row("holds", 0, arm=arm)
         assert answer["likely"][name] == f"{100 * row.p05:.0f} to {100 * row.p95:.0f}"
     assert plan[2].endswith(f"({answer['likely']['added']})") and answer["likely"]["added"] in said["added"]
-    assert said["war"].startswith(f"{plan[-1]} (") and said["war"] in answer["text"]
+    assert said["war"].startswith(f"{plan[-1]} (")
 
 
 def test_questions_and_positions_with_the_same_settings_agree(stored: dict[str, Any]) -> None:
@@ -126,13 +86,9 @@ def test_questions_and_positions_with_the_same_settings_agree(stored: dict[str, 
 
 
 def test_only_the_european_framework_is_called_without_the_united_states(stored: dict[str, Any]) -> None:
-    answers = stored["questions"]
-    assert [key for key in answers if "without the united states" in answers[key]["text"].lower()] == [
-        "europe"
-    ]
-    assert answers["europe"]["asked"] == {"framework": "multi-tier-europe"}
-    assert "European states take over" in answers["europe"]["text"]
-    assert "nobody replaces it" in answers["us"]["text"]
+    assert [key for key, text in MEANING.items() if "without the united states" in text.lower()] == ["europe"]
+    assert stored["questions"]["europe"]["asked"] == {"framework": "multi-tier-europe"}
+    assert "European states take over" in MEANING["europe"] and "nobody replaces it" in MEANING["us"]
 
 
 def test_precomputed_answers_are_up_to_date(stored: dict[str, Any]) -> None:

@@ -6,11 +6,9 @@ import pytest
 
 from analysis.documents.briefing.briefing_files import with_numbers
 from analysis.results.changes import ChangeResults
-from ceasefire.page.article.texts import moved
 from ceasefire.page.ask.screen import wording
 from tests.analysis.documents.test_briefing import briefing_of
 from tests.page.test_ask import STORED
-from tests.page.test_page_answers import answer
 from tests.support.invented_results import invented
 from tests.support.stated_numbers import contradictions
 from tests.support.tiers import long_except
@@ -49,11 +47,6 @@ def in_ask(draw):
     )
 
 
-def in_the_article(draw):
-    level, change = random_change(draw)
-    return [moved("plan", answer(level + change[0], change), answer(level, (0, 0, 0)))]
-
-
 def in_a_briefing(draw):
     gain = draw.uniform(0.02, 0.15) + 0.006  # Ukraine alone has 80%, which may have been rounded up
     holds = 0.8 + gain - 0.004
@@ -80,10 +73,9 @@ def in_results(draw):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("texts_of", [in_ask, in_the_article])
-def test_the_web_apps_numbers_add_up(texts_of):
+def test_the_web_apps_numbers_add_up():
     draw = random.Random(1)
-    assert [text for _ in range(200) for text in texts_of(draw) if contradictions(text)] == []
+    assert [text for _ in range(200) for text in in_ask(draw) if contradictions(text)] == []
 
 
 @pytest.mark.slow

@@ -28,7 +28,7 @@ from analysis.one_run.history import simulate_history
 from analysis.storage.atomic_folder import place_whole
 from ceasefire.page.article.first_section import DAYS
 from ceasefire.page.article.grid import picture_data, positions
-from ceasefire.page.article.texts import doubts, first_reply, reply
+from ceasefire.page.article.texts import doubts
 from ceasefire.page.document import DATA
 from ceasefire.page.estimates import RUNS as RUNS
 from ceasefire.page.estimates import (
@@ -143,14 +143,7 @@ def answers(runs: int = RUNS, known: Known | None = None) -> dict[str, Any]:
 
 def with_texts(numbers: Mapping[str, Any]) -> dict[str, Any]:
     """Return the precomputed numbers together with the sentences that are generated from them."""
-    stored, tempted = numbers["questions"], numbers["tempted"]
-    usual = stored["plan"]
-    first = first_reply(usual["best"], tempted["strongly"])
-    said = {
-        key: {**answer, "text": first if key == "plan" else reply(key, answer, usual)}
-        for key, answer in stored.items()
-    }
-    return {**numbers, "questions": said, "doubts": doubts(usual, tempted)}
+    return {**numbers, "doubts": doubts(numbers["questions"]["plan"], numbers["tempted"])}
 
 
 def count_saved(runs: int) -> dict[str, Any]:
