@@ -6,16 +6,18 @@ This module is plain Python and is not used by the compiled loop.
 from __future__ import annotations
 
 from bisect import bisect_left
+from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from environment.data import tables
 from environment.engine.agenda import EventKind
-from environment.engine.compiled_scenario import MAX_TIERS, QUORUM, SIDES
+from environment.engine.compiled_scenario import MAX_TIERS, SIDES
 from environment.engine.questions import overrides_decisions
 from environment.engine.registry import CAST
 from environment.errors import BadInput
-from environment.log import FIRST_STATE, OPTIONS, Event, Row, record
+from environment.log import FIRST_STATE, Event, Row, record
 from environment.narration.choice_words import CHOICES, reason_phrases
+from environment.narration.responses import UKRAINE, Responses, TierResponse
 from environment.rules.draws import DAY, HOUR
 from environment.state import ORDERED, RETALIATION
 
@@ -29,8 +31,7 @@ RESPONSES = SENDS, DELIVERED, DECLINES, BLOCKED, IDLE
 """The possible activities of a responding state, in the order in which they are listed."""
 TAKES_PART = "takes part"
 """The activity that is reported for any third party."""
-OPEN_WAR = -1
-"""The case number with which the log records choices about the war that has ended a cease-fire."""
+CALLS = Event.TIER_OPENED, Event.TIER_CALLED_AGAIN
 NO_QUORUM = "It was willing, but too few others agreed to reach the tier's quorum."
 
 
@@ -64,22 +65,19 @@ class Snapshot:
             raise BadInput("keep_log", False, "True, because an agent's activity is read from the event log")
         cases = self.state.cases
         self._slots = {serial: slot for slot, serial in enumerate(cases.serial) if serial}
-        self._calls: dict[tuple[int, int], Row] = {}  # by case and tier
-        self._answers: dict[tuple[int, int, int], Row] = {}  # by case, tier and state: its last row
-        self._choices: dict[tuple[int, int, int], Row] = {}  # likewise: the option that it chose
-        self._war_calls: list[Row] = []  # of the tiers that were asked to respond to an open war
-        first = min((cases.clock[slot] for slot in self._slots.values()), default=model.now)
-        for row in self.log[bisect_left(self.log, first, key=lambda row: row.time) :]:
-            if row.event in (Event.TIER_OPENED, Event.TIER_CALLED_AGAIN) and row.case in self._slots:
-                self._calls[row.case, row.tier] = row
-            elif row.event == Event.OPTION_CHOSEN:
-                self._choices[row.case, row.tier, row.actor - FIRST_STATE] = row
-            elif row.event in (Event.RESPONSE_DECIDED, Event.RESPONSE_ARRIVED):
-                self._answers[row.case, row.tier, row.actor - FIRST_STATE] = row
-            elif row.event == Event.WAR_ANSWERED and self._war_choices(row.tier):
-                self._war_calls.append(row)
-        coming = model.agenda.waiting(EventKind.ARRIVE) if self._calls and not model.over else []
-        self._due = {
+
+    @cached_property
+    def _responses(self) -> Responses:
+        """The responses since the oldest open case began, with unrounded times."""
+        first = min((self.state.cases.clock[slot] for slot in self._slots.values()), default=self.model.now)
+        rows = self.log[bisect_left(self.log, first, key=lambda row: row.time) :]
+        return Responses((record(row) | {"t": row.time / HOUR} for row in rows), self.world)
+
+    @cached_property
+    def _due(self) -> dict[tuple[int, int, int], float]:
+        """The hours at which responses arrive, by case, tier and state."""
+        coming = [] if self.model.over else self.model.agenda.waiting(EventKind.ARRIVE)
+        return {
             (entry.mark, entry.detail % MAX_TIERS + 1, entry.actor): entry.time / HOUR for entry in coming
         }
 
@@ -156,15 +154,13 @@ class Snapshot:
             left = self._last(FIRST_STATE + index, Event.STATE_WITHDRAWS)
             why = f"It withdrew on {_day(left)}." if left else "It takes no part in this scenario."
             return [Activity(who, IDLE, why, since=left.time / HOUR if left else 0.0)]
+        asked: list[tuple[int | None, int, TierResponse]]
+        asked = [(case, *each) for case in self._slots for each in self._responses.by_case[case].items()]
+        asked += [(None, *each) for each in self._responses.to_war.items() if row.name != UKRAINE]
         found = [
-            self._response(who, index, call)
-            for call in self._calls.values()
-            if index in tiers.called[self._accused(call)][call.tier - 1]
-        ]
-        found += [
-            self._response_to_war(who, index, call)
-            for call in self._war_calls
-            if index in tiers.called[call.actor][call.tier - 1] and index != self.world.ukraine_state
+            self._response(who, index, case, tier, response)
+            for case, tier, response in asked
+            if response.calls and row.name in response.terms.weights
         ]
         found.sort(
             key=lambda each: (
@@ -181,73 +177,52 @@ class Snapshot:
             return found or [Activity(who, IDLE, "The guarantee is not in force.")]
         return found or [Activity(who, IDLE, "It has not been asked to respond to any open case.")]
 
-    def _accused(self, call: Row) -> int:
-        return self._slots[call.case] // (self.world.sectors + 1)
-
-    def _response(self, who: str, index: int, call: Row) -> Activity:
-        key, slot, k = (call.case, call.tier, index), self._slots[call.case], call.tier - 1
-        last = self._answers.get(key)
-        called = Activity(who, BLOCKED, "", _sector_name(call.sector), call.time / HOUR, tier=call.tier)
-        if last is None:
-            lead = self.world.tiers.lead[k]
-            did = "declined" if (call.case, call.tier, lead) in self._answers else "takes no part"
-            return called._replace(why=self._blocked_by_lead(k, did))
-        why, chosen = self._explanation(index, call), self._choices.get(key)
-        called = called._replace(option=OPTIONS[int(chosen.x)] if chosen else None)
-        if last.event == Event.RESPONSE_ARRIVED:
-            if self.state.cases.withheld[slot][k]:
+    def _response(
+        self, who: str, index: int, case: int | None, tier: int, response: TierResponse
+    ) -> Activity:
+        """Return a state's response to one tier of an open case, or of the war if `case` is None."""
+        state, call = tables.states()[index].name, response.calls[-1]
+        sector = None if case is None else _sector_name(self.state.cases.sector[self._slots[case]])
+        option = call.choices[state]["option"] if state in call.choices else None
+        called = Activity(who, BLOCKED, "", sector, call.t, tier=tier, option=option)
+        if state not in call.answers:
+            did = "declined" if call.answers else "takes no part"
+            return called._replace(
+                why=f"The state that leads the tier ({call.terms.lead}) {did}, so it was not asked."
+            )
+        why = self._explanation(index, case, tier, response)
+        if arrival := response.arrivals.get(state):
+            if case is not None and self.state.cases.withheld[self._slots[case]][tier - 1]:
                 why += " The violation is over, so local action is withheld."
-            return called._replace(what=DELIVERED, why=why, since=last.time / HOUR, strength=last.x)
-        if not last.x:
+            return called._replace(what=DELIVERED, why=why, since=arrival.t, strength=arrival.strength)
+        if not call.answers[state]:
             return called._replace(what=DECLINES, why=why)
-        if not self.state.cases.committed[slot][k]:
+        if call.is_blocked(state):
             return called._replace(why=NO_QUORUM)
-        return called._replace(what=SENDS, why=why, until=self._due.get(key))
+        return called._replace(what=SENDS, why=why, until=self._due.get((case or 0, tier, index)))
 
-    def _war_choices(self, tier: int) -> dict[int, Row]:
-        """Return the choices about an open war at one tier, by state."""
-        return {key[2]: row for key, row in self._choices.items() if key[:2] == (OPEN_WAR, tier)}
-
-    def _response_to_war(self, who: str, index: int, call: Row) -> Activity:
-        choices, k = self._war_choices(call.tier), call.tier - 1
-        called = Activity(who, BLOCKED, "", since=call.time / HOUR, tier=call.tier)
-        if index not in choices:
-            return called._replace(why=self._blocked_by_lead(k, "declined"))
-        called = called._replace(why=self._explanation(index, call), option=OPTIONS[int(choices[index].x)])
-        if not choices[index].x:
-            return called._replace(what=DECLINES)
-        world = self.model.live.world[0]
-        asked = sum(self.world.weight[state] for state in choices)
-        willing = sum(self.world.weight[state] for state, row in choices.items() if row.x)
-        if not call.x and world["k_decision"][k] == QUORUM and willing < world["k_quorum"][k] * asked:
-            return called._replace(why=NO_QUORUM)
-        return called._replace(what=SENDS)
-
-    def _blocked_by_lead(self, k: int, did: str) -> str:
-        lead = tables.states()[self.world.tiers.lead[k]]
-        return f"The state that leads the tier ({lead.name}) {did}, so it was not asked."
-
-    def _explanation(self, index: int, call: Row) -> str:
+    def _explanation(self, index: int, case: int | None, tier: int, response: TierResponse) -> str:
         """Describe how a state decided when it was asked to respond, with its logged reasons."""
-        row = self._choices.get((call.case, call.tier, index))
-        if row is None:  # Ukraine's own forces
-            if self._answers[call.case, call.tier, index].event == Event.RESPONSE_ARRIVED:
+        state, call = tables.states()[index].name, response.calls[-1]
+        event = call.choices.get(state)
+        if event is None:  # Ukraine's own forces
+            if state in response.arrivals:
                 return "It acted as agreed."
-            if self._answers[call.case, call.tier, index].x:
+            if call.answers[state]:
                 return "It acts as agreed."
-            reliability = self.world.reliability[call.tier - 1][index]
-            return f"It did not act this time. Its reliability is {reliability:.0%}."
-        event = record(row)
+            return (
+                f"It did not act this time. Its reliability is {self.world.reliability[tier - 1][index]:.0%}."
+            )
         if "weak_evidence" in event["reasons"]:
             needed = self.world.p.response_posterior_to_act
-            return (
-                f"It finds the evidence too weak: {call.y:.0%} certainty, where states require {needed:.0%}."
-            )
+            calls = (row for row in reversed(self.log) if row.event in CALLS)
+            certainty = next(row.y for row in calls if (row.case, row.tier) == (case, tier))
+            return f"It finds the evidence too weak: {certainty:.0%} certainty, where states require {needed:.0%}."
         choice = f"It {CHOICES[event['option']]}"
         if overrides_decisions(self.model.parties.responders[index], CAST["states"]):
             return f"{choice}. It follows a user-defined decision rule."
         reasons = f": {'; '.join(reason_phrases(event))}" if event["reasons"] else ""
-        return f"{choice}{reasons}. Its probability of responding was {row.y:.0%}."
+        return f"{choice}{reasons}. Its probability of responding was {event['probability']:.0%}."
 
 
 def _day(row: Row) -> str:

@@ -73,8 +73,8 @@ def plot_violations(
 def _plot_responses(ax: Axes, ceasefire: CeasefireHistory) -> dict[int, str]:
     """Plot the calls on Ukraine and on the partners below the violations, and return the labels of the two rows."""
     calls = [call for case in ceasefire.cases for call in case.tiers.values() if call.answers]
-    local = [call for call in calls if [*call.answers] == ["Ukraine"]]
-    joint = [call for call in calls if [*call.answers] != ["Ukraine"]]
+    local = [call for call in calls if call.latest.is_local]
+    joint = [call for call in calls if not call.latest.is_local]
     for row, own, colour in ((0, local, Colour.UKRAINE), (-1, joint, Colour.PLAN)):
         faces = [colour if call.delivered < math.inf else "white" for call in own]
         ax.scatter(

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections import Counter
 
-from analysis.one_run.history import TierResponse
 from environment.narration.choice_words import reason_phrases
+from environment.narration.responses import TierResponse
 from environment.support.formatting import counted, listed
 
 REASONS_TO_DECLINE = {
@@ -26,13 +26,13 @@ REASONS_TO_DECLINE = {
 
 def lead_reasons(response: TierResponse, lead: str) -> str:
     """Return the reasons for a state's choice in brackets after a space; empty if none was logged."""
-    choice = response.chosen.get(lead)
+    choice = response.latest.choices.get(lead)
     return f" ({'; '.join(reason_phrases(choice))})" if choice and choice["reasons"] else ""
 
 
 def options_taken(response: TierResponse) -> str:
     """Return how many states send combat forces and how many only support, in brackets after a space; empty if none."""
-    force, support = len(response.choosing("force")), len(response.choosing("support"))
+    force, support = len(response.latest.having("force")), len(response.latest.having("support"))
     if force and support:
         return f" ({force} with combat forces, {support} without combat)"
     if force:
@@ -42,9 +42,8 @@ def options_taken(response: TierResponse) -> str:
 
 def main_reasons_to_decline(response: TierResponse) -> str:
     """Return a sentence on the two most frequent reasons of the states that decline; empty if none was logged."""
-    counts = Counter(
-        reason for state in response.choosing("decline") for reason in response.chosen[state]["reasons"]
-    )
+    call = response.latest
+    counts = Counter(reason for state in call.having("decline") for reason in call.choices[state]["reasons"])
     named = [
         f"{REASONS_TO_DECLINE.get(reason, reason.replace('_', ' '))} ({counted(number, 'state')})"
         for reason, number in counts.most_common(2)
@@ -55,6 +54,7 @@ def main_reasons_to_decline(response: TierResponse) -> str:
 
 def withheld_force(response: TierResponse) -> bool:
     """Return whether the tier provides for combat and every partner that responds supports without it."""
-    supporters = [response.chosen[state] for state in response.choosing("support")]
+    call = response.latest
+    supporters = [call.choices[state] for state in call.having("support")]
     could_fight = any("no_combat_measures" not in choice["reasons"] for choice in supporters)
-    return could_fight and not response.choosing("force")
+    return could_fight and not call.having("force")

@@ -8,17 +8,16 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
-from itertools import takewhile
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
+from environment.engine.compiled_scenario import World
 from environment.log import Row, record
+from environment.narration.responses import Event, Responses, TierResponse
 from environment.outcomes import Outcome
 from environment.rules.slow import FIRST_MONTH
 from experiments.compiled import run
 from experiments.settings.scenario import Scenario, resolve, without_response
 
-type Event = Mapping[str, Any]
-"""An event as `environment.log.record` gives it."""
 type Engine = Callable[[Scenario, int, int], tuple[Iterable[Row], Mapping[str, Outcome]]]
 
 DEEP_STRIKES, INCURSION, EXPANDED_ATTACK = 3, 4, 5
@@ -65,6 +64,8 @@ class Violation:
         Whether Ukraine countered it at once when it became a major attack; None if the question did not arise.
     revaluations
         Changes in its value to Russia, in order.
+    case
+        The latest case that it has caused, or that was open against its side there while it went on.
     """
 
     side: str
@@ -75,6 +76,7 @@ class Violation:
     halted: bool = False
     defended: bool | None = None
     revaluations: list[Revaluation] = field(default_factory=list)
+    case: CaseHistory | None = field(default=None, repr=False)
 
     @property
     def start(self) -> float:
@@ -95,102 +97,6 @@ class Violation:
     def called_off(self) -> bool:
         """Whether it is a major attack that the attacker ended by choice."""
         return self.level == EXPANDED_ATTACK and self.end < math.inf and not self.halted
-
-
-class Recall(NamedTuple):
-    """A repeated call of a tier after a major attack: its hour, and how many states had agreed to respond before."""
-
-    hour: float
-    responded: int
-
-
-@dataclass
-class TierResponse:
-    """The response of one tier to a case.
-
-    Parameters
-    ----------
-    late
-        Whether the tier opened after its deadline.
-    answers
-        By state called, whether it responds; its latest answer if it was asked more than once.
-    arrivals
-        Hours at which forces arrived.
-    delivered, missed
-        When the required strength had arrived, and when the deadline passed without it.
-    pledged, called, arrived
-        Strength in units of effort.
-    choices
-        The partners' ``option_chosen`` events, in order. A tier that is called again has a second round of them.
-    recalls
-        Calls after the first.
-    pledges
-        By state called, its part of `pledged`.
-    """
-
-    opened: float
-    late: bool = False
-    answers: dict[str, bool] = field(default_factory=dict)
-    arrivals: list[float] = field(default_factory=list)
-    delivered: float = math.inf
-    missed: float = math.inf
-    pledged: float = 0.0
-    called: float = 0.0
-    arrived: float = 0.0
-    choices: list[Event] = field(default_factory=list)
-    recalls: list[Recall] = field(default_factory=list)
-    pledges: dict[str, float] = field(default_factory=dict)
-
-    @property
-    def honoured(self) -> list[str]:
-        """The states that honour their commitment."""
-        return [state for state, honours in self.answers.items() if honours]
-
-    @property
-    def share(self) -> float:
-        """Strength that arrived, as a share of the strength called."""
-        return self.arrived / self.called if self.called else 0.0
-
-    @property
-    def last_called(self) -> float:
-        """Hour of the latest call."""
-        return self.recalls[-1].hour if self.recalls else self.opened
-
-    @property
-    def chosen(self) -> dict[str, Event]:
-        """By partner, its latest ``option_chosen`` event."""
-        return {choice["actor"]: choice for choice in self.choices}
-
-    def choosing(self, option: str) -> list[str]:
-        """Return the partners that chose an option: ``"decline"``, ``"support"`` or ``"force"``."""
-        return [state for state, choice in self.chosen.items() if choice["option"] == option]
-
-    def add(self, event: Event) -> None:
-        """Update the tier's response with one event from the log."""
-        match event["event"]:
-            case "tier_opened":
-                self.late = event["late"] == "yes"
-            case "tier_called_again":
-                self.recalls.append(Recall(event["t"], len(self.honoured)))
-            case "response_decided":
-                self._add_answer(event)
-            case "option_chosen":
-                self.choices.append(event)
-            case "response_arrived":
-                self.arrivals.append(event["t"])
-                self.arrived = event["arrived"]
-            case "tier_delivered":
-                self.delivered = event["t"]
-            case "deadline_missed":
-                self.missed = event["t"]
-
-    def _add_answer(self, event: Event) -> None:
-        state = event["actor"]
-        self.answers[state], self.pledges[state] = event["honoured"] == "yes", event["strength"]
-        self.pledged = sum(self.pledges.values())
-        if event["share"]:  # of the strength called, pledged by the states that are asked before this one
-            earlier = takewhile(lambda other: other != state, self.pledges)
-            self.called = sum(self.pledges[other] for other in earlier) / event["share"]
 
 
 @dataclass(eq=False)
@@ -229,19 +135,33 @@ class CaseHistory:
 
 
 class History:
-    """Violations and cases of a cease-fire.
+    """Violations, cases and the ending of a cease-fire.
 
     Parameters
     ----------
     events
         The event log, or its beginning.
+    world
+        The scenario that was simulated.
+
+    Attributes
+    ----------
+    ending : str
+        "survived", "collapse", "abrogation" or "direct_war"; empty until then.
+    renouncer : str
+        The side that has renounced the cease-fire, if one has.
+    fatal_exchange : Event or None
+        The exchange of fire that has become direct war, if one has.
     """
 
-    def __init__(self, events: Iterable[Event] = ()) -> None:
+    def __init__(self, events: Iterable[Event], world: World) -> None:
+        self.world, self.responses = world, Responses((), world)
         self.events: list[Event] = []
         self.violations: list[Violation] = []
         self.under_way: dict[tuple[str, str], Violation] = {}
-        self._cases: dict[int, CaseHistory] = {}
+        self.numbered_cases: dict[int, CaseHistory] = {}
+        self.ending = self.renouncer = ""
+        self.fatal_exchange: Event | None = None
         self._false_reports: set[int] = set()
         for event in events:
             self.add(event)
@@ -254,15 +174,33 @@ class History:
     @property
     def cases(self) -> list[CaseHistory]:
         """All cases, in the order in which they opened."""
-        return list(self._cases.values())
+        return list(self.numbered_cases.values())
+
+    @property
+    def fatal(self) -> Violation | None:
+        """The violation that ended the cease-fire (R18, R28). After a renunciation, the most severe one under way."""
+        if self.ending in ("", "survived"):
+            return None
+        if exchange := self.fatal_exchange:
+            return self.under_way.get((exchange["actor"], exchange["sector"]))
+        return max(self.under_way.values(), key=lambda each: (each.level, -self._due(each)), default=None)
+
+    def _due(self, attack: Violation) -> float:
+        """Return the hour at which a major attack ends the cease-fire if it goes on."""
+        p = self.world.p
+        return float(
+            max(attack.steps[-1][0] + p.endings_collapse_hours, attack.start + p.halting_protected_hours)
+        )
 
     def add(self, event: Event) -> Violation | CaseHistory | None:
         """Process the next logged event, and return the violation or case that it concerns, if any."""
         self.events.append(event)
+        self.responses.add(event)
         hour, place = event["t"], (event["actor"], event["sector"])
+        case = self.numbered_cases.get(event["case"])
         match event["event"]:
             case "violation_begins":
-                violation = Violation(*place, event["source"], [(hour, event["level"])])
+                violation = Violation(*place, event["source"], [(hour, event["level"])], case=case)
                 self.violations.append(violation)
                 self.under_way[place] = violation
                 return violation
@@ -281,12 +219,15 @@ class History:
             case "false_alarm" | "accusation":
                 self._false_reports.add(event["evidence"])
             case "case_opened":
-                self._cases[event["case"]] = self._open_case(event)
-            case "case_closed" if event["case"] in self._cases:
-                self._cases[event["case"]].closed = hour
-        case = self._cases.get(event["case"])
-        if case is not None and event["tier"]:
-            case.tiers.setdefault(event["tier"], TierResponse(hour)).add(event)
+                case = self.numbered_cases[event["case"]] = self._open_case(event)
+            case "case_closed" if case:
+                case.closed = hour
+            case "strategic_review" if event["abrogates"] == "yes":
+                self.renouncer = event["actor"]
+            case "exchange" if event["war"] == "yes":
+                self.fatal_exchange = event
+            case "ending":
+                self.ending = event["ending"]
         return case
 
     def _open_case(self, event: Event) -> CaseHistory:
@@ -305,7 +246,12 @@ class History:
             basis = STRAY_FIRE
         else:
             basis = CONFIRMED if accused in causes else WRONG_PARTY
-        return CaseHistory(accused, sector, breach, hour, basis, causes.get(accused))
+        tiers = self.responses.by_case[event["case"]]
+        case = CaseHistory(accused, sector, breach, hour, basis, causes.get(accused), tiers=tiers)
+        for violation in filter(None, (case.cause, *self.under_way.values())):
+            if violation.side == accused and (violation.sector == sector or self.world.line_scope):
+                violation.case = case
+        return case
 
 
 class CeasefireHistory(History):
@@ -319,7 +265,8 @@ class CeasefireHistory(History):
         events: Iterable[Event],
         outcomes: Mapping[str, Outcome],
     ) -> None:
-        super().__init__(events)
+        super().__init__(events, scenario.world)
+        self.ending = str(outcomes["ending"])
         self.scenario, self.seed, self.replication, self.outcomes = scenario, seed, replication, outcomes
         for case in self.cases:
             if case.basis == CONFIRMED:
@@ -345,11 +292,6 @@ class CeasefireHistory(History):
         case.retaliation = next(replies, None)
 
     @property
-    def ending(self) -> str:
-        """How the cease-fire ended: "survived", "collapse", "abrogation" or "direct_war"."""
-        return str(self.outcomes["ending"])
-
-    @property
     def days(self) -> float:
         """The days until the cease-fire ended or reached the horizon."""
         return float(self.outcomes["days_survived"])
@@ -359,20 +301,6 @@ class CeasefireHistory(History):
         """Whether the cease-fire was renounced before a side that signed in good faith would reconsider it."""
         first_review = min(FIRST_MONTH, float(self.scenario.values["endings.review_days"]))
         return self.ending == "abrogation" and self.days < first_review
-
-    @property
-    def fatal(self) -> Violation | None:
-        """The violation that ended the cease-fire: the one that led to direct war, or else the most severe one."""
-        if self.ending == "survived":
-            return None
-        before = self.events[-2]
-        if before["event"] == "exchange" and before["war"] == "yes":
-            return self.under_way.get((before["actor"], before["sector"]))
-        return max(
-            self.under_way.values(),
-            key=lambda violation: (violation.level, -violation.steps[-1][0]),
-            default=None,
-        )
 
     def expanded_attacks(self, side: str = "Russia") -> list[Violation]:
         """Return the major attacks by a side."""

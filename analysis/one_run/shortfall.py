@@ -12,11 +12,9 @@ from analysis.one_run.history import (
     TOLERANCE,
     CaseHistory,
     CeasefireHistory,
-    TierResponse,
     Violation,
 )
-from environment.data import tables
-from environment.frameworks.framework import Tier
+from environment.narration.responses import TierResponse
 from environment.support.formatting import format_points, told_apart
 from experiments.settings.scenario import partner_tiers
 
@@ -69,20 +67,6 @@ def _missing(ceasefire: CeasefireHistory) -> Shortfall:
     if unproven := _unproven(ceasefire, fatal):
         return Shortfall(f"{unproven}, so no response was called.", PROOF)
     return Shortfall(f"The attack by {fatal.side} opened no case, so no response was called.")
-
-
-def lead_state(tier: Tier) -> str | None:
-    """Return the name of the lead state without which a tier does not act; None if it has none."""
-    if tier.decision.value != "lead" or tier.lead is None:
-        return None
-    lead = tier.lead.value
-    return next((state.name for state in tables.states() if state.iso3 == lead), None)
-
-
-def misses_quorum(response: TierResponse, tier: Tier) -> bool:
-    """Return whether a tier needs a quorum and the states that agreed to respond fall short of it."""
-    pledged = response.pledged / response.called if response.called else 0.0
-    return tier.decision.value == "quorum" and tier.quorum is not None and pledged < tier.quorum.value
 
 
 def subject(state: str, article: str = "The") -> str:
@@ -152,10 +136,7 @@ def _in_case(ceasefire: CeasefireHistory, case: CaseHistory, fatal: Violation) -
     missing += _in_defence(case, fatal, tiers_of_partners)
     for number, response in sorted(case.tiers.items()):
         if number in tiers_of_partners:
-            tier = framework.tiers[number - 1]
-            missing += _of_partners(
-                response, tier, number if len(tiers_of_partners) > 1 else 0, ceasefire.end
-            )
+            missing += _of_partners(response, number if len(tiers_of_partners) > 1 else 0, ceasefire.end)
     if uncalled := [number for number in tiers_of_partners if number not in case.tiers]:
         who = "Partners were" if uncalled == tiers_of_partners else f"Tier {uncalled[0]} was"
         if case.opened < fatal.steps[-1][0] and (unproven := _unproven(ceasefire, fatal)):
@@ -186,35 +167,35 @@ def _in_defence(case: CaseHistory, fatal: Violation, tiers_of_partners: Sequence
     return []
 
 
-def _of_partners(response: TierResponse, tier: Tier, number: int, end: float) -> list[Shortfall]:
+def _of_partners(response: TierResponse, number: int, end: float) -> list[Shortfall]:
     """Return what a tier of partners lacked at the hour `end`; `number` is 0 for the only one."""
     missing, at = [], f" at tier {number}" if number else ""
-    if response.recalls:
-        again = f"Partners had to be called again{at}, {end - response.last_called:.0f} hours before the end."
+    if response.latest.repeated:
+        again = f"Partners had to be called again{at}, {end - response.latest.t:.0f} hours before the end."
         missing.append(Shortfall(again, STRENGTH))
     if response.answers and response.delivered == math.inf:
-        missing.append(_in_tier(response, tier, number))
+        missing.append(_in_tier(response, number))
     if not withheld_force(response):
         return missing
-    lead = lead_state(tier)
-    if lead is None or lead not in response.chosen:
+    lead = response.terms.lead
+    if lead is None or lead not in response.latest.choices:
         return [*missing, Shortfall(f"The states that responded{at} supported without combat.", STRENGTH)]
     reasons = lead_reasons(response, lead)
     words = f"{subject(lead)} supported without combat{reasons}, so nobody sent combat forces{at}."
     return [*missing, Shortfall(words, ("us",) if lead == US else STRENGTH)]
 
 
-def _in_tier(response: TierResponse, tier: Tier, number: int) -> Shortfall:
+def _in_tier(response: TierResponse, number: int) -> Shortfall:
     """Explain why a tier that was called did not deliver. `number` is 0 if it is the only tier of partners."""
-    lead, called, honoured = lead_state(tier), response.answers, response.honoured
-    if lead is not None and lead in called and lead not in honoured:
+    lead = response.terms.lead
+    if lead is not None and response.latest.lacks_lead:
         words = f"{subject(lead)} did not join{lead_reasons(response, lead)}, so there was no joint response."
         return Shortfall(words, ("us",) if lead == US else STRENGTH)
-    found = _too_few(response, tier, number)
+    found = _too_few(response, number)
     return found._replace(words=f"{found.words} {main_reasons_to_decline(response)}".rstrip())
 
 
-def _too_few(response: TierResponse, tier: Tier, number: int) -> Shortfall:
+def _too_few(response: TierResponse, number: int) -> Shortfall:
     """Return how far the strength at a tier fell short, and why."""
     called, honoured = response.answers, response.honoured
     absent = US in called and US not in honoured
@@ -230,13 +211,12 @@ def _too_few(response: TierResponse, tier: Tier, number: int) -> Shortfall:
         return Shortfall(f"{whom}{at}.", remedies)
     away = len(called) - len(honoured)
     stayed = f"{away} of {len(called)} {who} declined{', the United States among them' if absent else ''}"
-    pledged = response.pledged / response.called if response.called else 0.0
-    if tier.quorum and misses_quorum(response, tier):
-        share, quorum = share_below(pledged, tier.quorum.value), tier.quorum.value
+    pledged, quorum, need = response.latest.willing_share, response.terms.quorum, response.terms.required
+    if response.latest.misses_quorum:
+        share = share_below(pledged, quorum)
         agreed = f"Too few agreed to act{at}: they had {share} of the strength, and {quorum:.0%} was needed."
         return Shortfall(f"{agreed} This was because {stayed}.", remedies)
-    need = tier.required_strength.value
-    came = share_below(response.share, need) if response.arrivals else "none"
+    came = share_below(response.share(), need) if response.arrivals else "none"
     causes = [stayed] if away else []
     if coming := len(honoured) - len(response.arrivals):
         causes.append(f"{coming} {'was' if coming == 1 else 'were'} still on the way")

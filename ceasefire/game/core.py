@@ -137,7 +137,7 @@ class Game:
     def _search(self, setup: Setup, seed: int, replication: int, tries: int) -> None:
         seed, first = whole_number("seed", seed, 64), whole_number("replication", replication)
         for number in range(first, first + max(tries, 1)):
-            self._begin(setup, seed, number % 2**32, ())
+            self._begin(setup, seed, number % 2**32, (), ())
             if self.decision or not tries:
                 return
         what = "faces a crisis" if setup.crisis else "is asked to decide"
@@ -146,14 +146,20 @@ class Game:
         )
 
     def _begin(
-        self, setup: Setup, seed: int, replication: int, choices: Sequence[str], drawn: Scenario | None = None
+        self,
+        setup: Setup,
+        seed: int,
+        replication: int,
+        choices: Sequence[str],
+        delegated: Sequence[int],
+        drawn: Scenario | None = None,
     ) -> None:
         self._setup, self.seats, self.seed, self.replication = setup, setup.seats, seed, replication
         self._run = SeatedRun(drawn or setup.scenario_of(seed, replication), seed, replication, setup.seats)
         self._checkpoint: tuple[Checkpoint, int] = self._run.save(), 0
         self._asked: list[Question] = []
         self._tape: dict[int, str] = {}
-        self._play(tuple(choices))
+        self._play(tuple(choices), tuple(delegated))
 
     def choose(self, option: str) -> None:
         """Answer the pending decision and run to the next one.
@@ -176,7 +182,7 @@ class Game:
         ('comply',)
         """
         _check_choice(self._pending(option), option, "option")
-        self._play((*self._choices, str(option)))
+        self._play((*self._choices, str(option)), self._delegated)
 
     def delegate(self) -> str:
         """Let the built-in agent answer the pending decision.
@@ -196,9 +202,11 @@ class Game:
         >>> game = Game("russia", days=30)
         >>> game.delegate() == game.choices[0]
         True
+        >>> game.delegated
+        (1,)
         """
         option = self._pending(None).default
-        self.choose(option)
+        self._play((*self._choices, option), (*self._delegated, len(self._choices) + 1))
         return option
 
     def set_standing_order(self, order: str | Mapping[str, str]) -> None:
@@ -243,7 +251,7 @@ class Game:
             raise BadInput("option", option, "none, because the cease-fire is over")
         return self._asked[-1]
 
-    def _play(self, choices: tuple[str, ...]) -> None:
+    def _play(self, choices: tuple[str, ...], delegated: tuple[int, ...]) -> None:
         """Replay from the checkpoint with `choices`, and run on to the first question that they do not answer.
 
         The game changes only at the end, so an error or an interruption loses nothing.
@@ -263,6 +271,7 @@ class Game:
                 return None  # a look ahead, which the next choice replaces
             _check_choice(question, choices[len(asked) - 1], f"choice {len(asked)}")
             question.choice = tape[question.place] = choices[len(asked) - 1]
+            question.delegated = len(asked) in delegated
             return question.choice
 
         run.restore(checkpoint[0])
@@ -274,7 +283,7 @@ class Game:
             )
         decision = self._decision(asked, len(asked)) if len(asked) > len(choices) else None
         self._checkpoint, self._asked, self._tape = checkpoint, asked, tape
-        self._choices, self.decision = choices, decision
+        self._choices, self._delegated, self.decision = choices, delegated, decision
 
     def _routine_answer(self, question: Question, asked: Sequence[Question]) -> str | None:
         """Return `orders.ASK` if a question goes to a player; otherwise its answer, as `orders.routine` gives it."""
@@ -290,7 +299,7 @@ class Game:
     def _decision(self, asked: Sequence[Question], number: int) -> Decision:
         now = asked[number - 1]
         last = next((asked[k] for k in range(number - 2, -1, -1) if asked[k].seat == now.seat), None)
-        rows = self._run.rows[last.place if last else 0 : now.place].copy()
+        rows = self._run.rows[: now.place]  # a replay writes the same rows again
         return Decision(number, now, last, rows, self._run.scenario.world)
 
     @property
@@ -314,6 +323,11 @@ class Game:
         return self._choices
 
     @property
+    def delegated(self) -> tuple[int, ...]:
+        """The numbers of the decisions that `delegate` has left to the built-in agent."""
+        return self._delegated
+
+    @property
     def outcomes(self) -> dict[str, Outcome] | None:
         """The outcomes, as those of `ceasefire.run`; None until the cease-fire is over."""
         return None if self.decision else self._run.outcomes()
@@ -329,7 +343,8 @@ class Game:
         if self.decision or not self._asked:
             return []
         last = self._asked[-1]
-        return list(news_lines(known_events(self._run.rows[last.place :], last.seat, last), last, None))
+        events = known_events(self._run.rows, self._run.scenario.world, last.seat, last)
+        return list(news_lines(events, last, None))
 
     def payoff(self, seat: str) -> float:
         """Return a seat's payoff so far, from which the reinforcement-learning environments take their rewards.
@@ -419,9 +434,11 @@ class Game:
         >>> game.choices
         ()
         """
-        return self.replayed(self._choices, self._setup.orders)
+        return self.replayed(self._choices, self._setup.orders, self._delegated)
 
-    def replayed(self, choices: Sequence[str], given: Sequence[orders.Order] = ()) -> Game:
+    def replayed(
+        self, choices: Sequence[str], given: Sequence[orders.Order] = (), delegated: Sequence[int] = ()
+    ) -> Game:
         """Play the same cease-fire again from its start.
 
         Parameters
@@ -430,6 +447,8 @@ class Game:
             The options to choose.
         given : sequence of Order
             The standing orders, with the decisions after which they apply.
+        delegated : sequence of int
+            The numbers of the decisions whose `choices` were the built-in agent's.
 
         Returns
         -------
@@ -437,7 +456,7 @@ class Game:
             An independent game after the choices.
         """
         twin, setup = type(self).__new__(type(self)), replace(self._setup, orders=tuple(given))
-        twin._begin(setup, self.seed, self.replication, choices, self._run.scenario)
+        twin._begin(setup, self.seed, self.replication, choices, delegated, self._run.scenario)
         return twin
 
     def __copy__(self) -> Game:
@@ -471,7 +490,8 @@ class Game:
             "seed": self.seed,
             "replication": self.replication,
         }
-        play = {"orders": [order._asdict() for order in setup.orders], "choices": self._choices}
+        given = [order._asdict() for order in setup.orders]
+        play = {"orders": given, "choices": self._choices, "delegated": self._delegated}
         course = records.course(self._asked, self.outcomes)
         record: dict[str, Any] = json.loads(json.dumps(head | setup.arguments | play | course))
         return record | {"checksum": records.checksum(record)}
@@ -533,7 +553,7 @@ class Game:
         setup = versioned_setup(version, **records.read_setup(record))
         setup = replace(setup, orders=records.read_orders(record, setup.seats))
         game = cls.__new__(cls)
-        game._begin(setup, seed, replication, record["choices"])
+        game._begin(setup, seed, replication, record["choices"], records.read_delegated(record))
         records.check_replay(record, game._asked, game.outcomes, game._run.scenario)
         return game
 

@@ -13,10 +13,11 @@ from numpy.typing import NDArray
 
 from analysis.answers.answer import Answer
 from analysis.estimation.reported import NORMAL_95
+from analysis.one_run.account import cause_of_ending
 from analysis.results.exports.notebook import notebook_html
 from ceasefire.game import orders, wording
 from ceasefire.game.hidden import FIXED, REDRAWN, Futures, RecordedChoice
-from ceasefire.game.news import delegated
+from ceasefire.game.news import course_of, delegated
 from ceasefire.game.seated_run import SeatedRun
 from ceasefire.game.seats import SIDES, Question
 from ceasefire.game.setup import Setup
@@ -47,12 +48,13 @@ class Debrief:
     Attributes
     ----------
     played, built_in : dict
-        Main outcomes and a sentence (``text``) for the players' cease-fire, and for the built-in agents' cease-fire on
-        the same random numbers. ``played["delegated"]`` says for each seat what was done under its standing order.
+        Main outcomes, the ending in words (``text``) and its ``cause``, for the players' cease-fire and for the
+        built-in agents' on the same random numbers. ``played["delegated"]`` says for each seat what was done under its
+        standing order.
     decisions : list of dict
-        For each decision: ``number``, ``seat``, ``kind``, ``hours``, ``text``, the option ``chosen``, the ``built_in``
-        agent's choice, ``later`` (sentences on how later decisions were taken, if not by the built-in agents), and
-        ``options``, with the estimates that `summary` describes.
+        For each decision: ``number``, ``seat``, ``kind``, ``hours``, ``text``, the option ``chosen``, whether it was
+        ``delegated``, the ``built_in`` agent's choice, ``later`` (sentences on how later decisions were taken, if not
+        by the built-in agents), and ``options``, with the estimates that `summary` describes.
     runs : int
         Continuations simulated for each option.
     days : float
@@ -96,7 +98,7 @@ class Debrief:
     def answer(self) -> Answer:
         """Return the debrief in words, with a table of the options."""
         sentences = [
-            f"Your cease-fire {self.played['text']}.",
+            f"Your cease-fire {self.played['text']}. {self.played['cause']}".rstrip(),
             f"With the built-in agents deciding, on the same random numbers, it {self.built_in['text']}.",
         ]
         routine = [text for text in self.played.get("delegated", {}).values() if text]
@@ -111,7 +113,7 @@ class Debrief:
             "Decision",
             "Option",
             f"Lasts to\nday {self.days:g}",
-            "Against your\nchoice, points",
+            "Against the\nchoice, points",
             "Direct war",
         ]
         if with_cost:
@@ -147,7 +149,7 @@ def _rows(decision: Mapping[str, Any], with_cost: bool) -> list[list[str]]:
         f"{decision['number']}. Day {int(decision['hours'] // 24)}, {decision['seat']}:",
         decision["text"],
     ]
-    rows = []
+    rows, chosen = [], "delegated" if decision["delegated"] else "your choice"
     for line, row in enumerate(decision["options"]):
         option = row["option"]
         margin = NORMAL_95 * row["survival_difference_error"]
@@ -156,7 +158,7 @@ def _rows(decision: Mapping[str, Any], with_cost: bool) -> list[list[str]]:
             title[line] if line < len(title) else "",
             f"{option}*" if option == decision["built_in"] else option,
             f"{row['survival']:.0%} ±{100 * NORMAL_95 * row['survival_error']:.0f}",
-            "your choice" if option == decision["chosen"] else difference,
+            chosen if option == decision["chosen"] else difference,
             f"{row['war']:.1%} ±{100 * NORMAL_95 * row['war_error']:.1f}",
         ]
         if with_cost:
@@ -206,15 +208,12 @@ def debrief(course: Course, numbers: Sequence[int], runs: int) -> Debrief:
 def under_orders(course: Course) -> dict[str, str]:
     """Return sentences on what was done under each seat's standing orders in a whole game."""
     run, setup, asked, _ = course
-    rows, opening = run.rows[asked[0].place if setup.crisis and asked else 0 :], "Under your standing orders"
-    is_shared = len(setup.seats) > 1
-    return {
-        seat: delegated(
-            rows, seat, asked, f"{opening} for {wording.seat_name(seat)}" if is_shared else opening
-        )
-        for seat in setup.seats
-        if setup.standing_orders
-    }
+    start, found = asked[0].place if setup.crisis and asked else 0, {}
+    for seat in setup.seats if setup.standing_orders else ():
+        whose = f" for {wording.seat_name(seat)}" if len(setup.seats) > 1 else ""
+        opening = f"Under your standing orders{whose}"
+        found[seat] = delegated(run.rows, start, run.scenario.world, seat, asked, opening)
+    return found
 
 
 def examined(course: Course, number: int, samples: Samples, chosen: str) -> dict[str, Any]:
@@ -235,6 +234,7 @@ def examined(course: Course, number: int, samples: Samples, chosen: str) -> dict
         "hours": question.time / HOUR,
         "text": wording.headline(question),
         "chosen": chosen,
+        "delegated": question.delegated,
         "built_in": samples.built_in,
         "later": later,
         "options": [{"option": key, **_estimates(by_option[key], by_option[chosen])} for key in by_option],
@@ -264,8 +264,8 @@ def _may_attack(question: Question, version: int) -> bool:
 
 
 def _main_outcomes(run: SeatedRun) -> dict[str, Any]:
-    outcomes = run.outcomes()
-    return {name: outcomes[name] for name in OUTCOMES} | {"text": wording.ending(outcomes)}
+    outcomes, cause = run.outcomes(), cause_of_ending(course_of(run.rows, run.scenario.world))
+    return {name: outcomes[name] for name in OUTCOMES} | {"text": wording.ending(outcomes), "cause": cause}
 
 
 def _history(run: SeatedRun, tape: Mapping[int, str], until: int) -> list[RecordedChoice]:

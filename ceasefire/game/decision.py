@@ -10,7 +10,7 @@ from typing import Any
 from numpy.typing import NDArray
 
 from ceasefire.game import wording
-from ceasefire.game.news import RECENT_HOURS, delegated, known_events, news_lines, when
+from ceasefire.game.news import RECENT_HOURS, delegated, known_events, news_lines, tiers_against, when
 from ceasefire.game.seats import Question
 from environment.engine.compiled_scenario import World
 from environment.support.formatting import filled
@@ -48,7 +48,7 @@ class Decision:
     @cached_property
     def events(self) -> list[dict[str, Any]]:
         """What the seat has learned since its last decision: ``hours``, ``sector``, ``topic`` and ``text`` of each."""
-        return known_events(self._rows, self.seat, self._last, self._question)
+        return known_events(self._rows, self._world, self.seat, self._last, self._question)
 
     @property
     def news(self) -> list[str]:
@@ -63,7 +63,9 @@ class Decision:
         opening = (
             f"Under your standing order since day {int(since // 24)}" if now.order else "Before this decision"
         )
-        text = delegated(self._rows, self.seat, [last] if last else [], opening)
+        text = delegated(
+            self._rows, last.place if last else 0, self._world, self.seat, [last] if last else [], opening
+        )
         is_uneventful = text.endswith("no violation.") and (
             not now.order or now.seen["hours"] - since < RECENT_HOURS
         )
@@ -77,7 +79,10 @@ class Decision:
     @property
     def facts(self) -> dict[str, str]:
         """The sentences of `text`, grouped under headings such as "The breach" and "The danger"."""
-        return wording.facts(self._question, self._world)
+        tiers = (
+            tiers_against(self._question, self._rows, self._world) if self.situation.get("confirmed") else {}
+        )
+        return wording.facts(self._question, self._world, tiers)
 
     @property
     def labels(self) -> dict[str, str]:

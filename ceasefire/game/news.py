@@ -6,7 +6,7 @@ and Ukraine also know what their own forces do. False reports are worded like tr
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import Any
@@ -14,11 +14,13 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ceasefire.game.seats import NAMED, OPTIONS, SIDES, Question, members
+from analysis.one_run.account import PLURALS, VERBS, strength, turnout
+from analysis.one_run.history import History
+from ceasefire.game.seats import OPTIONS, SIDES, Question, members
 from environment.data import tables
-from environment.log import FIRST_STATE, STANCES, Event, Reason, Row, actor_name
-from environment.narration.choice_words import CHOICES
-from environment.parties import DECLINE, FORCE, SUPPORT
+from environment.engine.compiled_scenario import World
+from environment.log import FIRST_STATE, STANCES, Event, Reason, Row, actor_name, record
+from environment.narration.responses import BLOCKED, DECLINE, FORCE, SUPPORT, Call, Responses, TierResponse
 from environment.rules.draws import HOUR
 from environment.state import UNAUTHORISED
 from environment.support.formatting import listed, who
@@ -43,8 +45,6 @@ PUBLIC = {
     Event.FALSE_ALARM: ("monitors", "Monitors receive a report of {level}."),
     Event.ACCUSATION: ("monitors", "Monitors receive a report of {level}."),
     Event.DISMISSED: ("monitors", "The inquiry ends without a finding."),
-    Event.TIER_DELIVERED: ("response", "The required strength of tier {tier} has arrived."),
-    Event.RESPONSE_FAILED: ("response", "No substantial force has arrived at tier {tier}."),
     Event.EXCHANGE: ("response", "Responding forces exchange fire with Russian forces."),
     Event.FRAMEWORK_IN_FORCE: ("politics", "The guarantee enters into force."),
     Event.FRAMEWORK_LAPSES: ("politics", "The guarantee lapses."),
@@ -52,46 +52,89 @@ PUBLIC = {
 """Topic and sentence of the public events that need no further rule."""
 RECENT_HOURS, MOST_LINES, HEAD = 7 * 24, 8, 4
 """How far from a decision the events of its sector are told, in how many lines, and how many precede a gap."""
+COURSE = (
+    *(Event.VIOLATION_BEGINS, Event.VIOLATION_ESCALATES, Event.VIOLATION_ENDS, Event.HALTED),
+    *(Event.STRATEGIC_REVIEW, Event.EXCHANGE, Event.ENDING),
+)
+"""The events from which the violations and the ending of a cease-fire are told."""
 
 type News = dict[str, Any]
 
 
+def _records(rows: NDArray[Any]) -> Iterator[dict[str, Any]]:
+    return (record(Row._make(row)) for row in rows.tolist())
+
+
+def course_of(rows: NDArray[Any], world: World) -> History:
+    """Return the violations and the ending in a log, without its cases."""
+    return History(_records(rows[np.isin(rows["event"], COURSE)]), world)
+
+
+def responses_to(cases: NDArray[Any], rows: NDArray[Any], world: World) -> Responses:
+    """Return the responses in a log to some cases, given by their numbers. The number -1 stands for the war."""
+    is_of_case = (rows["tier"] > 0) | np.isin(rows["event"], (Event.CASE_OPENED, Event.CASE_CLOSED))
+    is_read = (is_of_case & np.isin(rows["case"], cases)) | (rows["event"] == Event.STATE_WITHDRAWS)
+    return Responses(_records(rows[is_read]), world)
+
+
+def tiers_against(question: Question, rows: NDArray[Any], world: World) -> dict[int, TierResponse]:
+    """Return the responses to the latest case against the side that decides, in the sector of its question."""
+    is_here = (rows["sector"] == question.seen["sector"]) | world.line_scope
+    cases = rows["case"][
+        is_here & (rows["event"] == Event.CASE_OPENED) & (rows["actor"] == SIDES[question.seat])
+    ]
+    return next(iter(responses_to(cases[-1:], rows, world).by_case.values()), {})
+
+
 def known_events(
-    rows: NDArray[Any], seat: str, last: Question | None = None, now: Question | None = None
+    rows: NDArray[Any], world: World, seat: str, last: Question | None = None, now: Question | None = None
 ) -> list[News]:
-    """Return the events that a seat knows among the log rows between its `last` decision and the one `now`.
+    """Return the events that a seat has learned since its `last` decision, given the log up to the one `now`.
 
     Each has ``hours``, ``sector``, ``topic`` and ``text``.
     """
-    log = [Row._make(row) for row in rows[rows["event"] != Event.RESPONSE_DECIDED].tolist()]
-    own, found = {FIRST_STATE + index for index in members(seat)}, []
-    for (event, time, sector, _), group in groupby(
-        log, lambda row: (row.event, row.time, row.sector, row.tier)
+    new = rows[last.place if last else 0 :]
+    responses, found = responses_to(new["case"], rows, world), []
+    log = [Row._make(row) for row in new[new["event"] != Event.RESPONSE_DECIDED].tolist()]
+    own = {FIRST_STATE + index for index in members(seat)}
+    for (event, time, sector, *_), group in groupby(
+        log, lambda row: (row.event, row.time, row.sector, row.case, row.tier)
     ):
         same = list(group)
         told: list[tuple[str, str] | None]
-        if event != Event.OPTION_CHOSEN:
+        if event in (Event.TIER_DELIVERED, Event.RESPONSE_FAILED):
+            told = [_arrived(same[0], _response(responses, same[0]))]
+        elif event != Event.OPTION_CHOSEN:
             told = [
                 _own(row, last) if row.actor == SIDES.get(seat) and event in OWN else _told(row, seat)
                 for row in same
             ]
-        elif same[0].z == Reason.WEAK_EVIDENCE:
-            told = [
-                ("response", f"At tier {same[0].tier}, the evidence is too weak for any state to respond.")
-            ]
-        elif _is_call(same[0], now) and same[-1] is log[-1]:
-            told = [_roll_call(same, "the {} states asked before you")]
-        elif not _is_call(same[0], last) and any(row.actor in own for row in same):
-            told = [_delegated_call(same)]
-        else:  # a single state's decision splits the call in two
-            is_rest = _is_call(same[0], last) and seat not in NAMED and same[0] is log[0]
-            told = [_roll_call(same, "the remaining {} states" if is_rest else "the {} states asked")]
+        else:
+            call, tier = _call(responses, same[0]), same[0].tier
+            if same[0].z == Reason.WEAK_EVIDENCE:
+                text = f"At tier {tier}, the evidence is too weak for any state to respond."
+            elif _is_call(same[0], now) and same[-1] is log[-1]:
+                text = f"At tier {tier}, {_before_you(call)}."
+            elif not _is_call(same[0], last) and any(row.actor in own for row in same):
+                text = f"An earlier call of tier {tier} was decided without you. Its result: {turnout(call)}."
+            else:
+                text = f"At tier {tier}, {turnout(call)}."
+            told = [("call", text)]
         name = tables.sectors()[sector].name if sector >= 0 else None
         found += [
             {"hours": time / HOUR, "sector": name, "topic": topic, "text": text}
             for topic, text in filter(None, told)
         ]
     return found
+
+
+def _response(responses: Responses, row: Row) -> TierResponse:
+    return (responses.by_case[row.case] if row.case >= 0 else responses.to_war)[row.tier]
+
+
+def _call(responses: Responses, choice: Row) -> Call:
+    """Return the call in which a logged choice was made."""
+    return min(_response(responses, choice).calls, key=lambda call: abs(call.t - choice.time / HOUR))
 
 
 def _is_call(row: Row, question: Question | None) -> bool:
@@ -108,7 +151,7 @@ def _address(question: Question) -> tuple[int, int, int]:
 
 def _own(row: Row, last: Question | None) -> tuple[str, str] | None:
     """Describe what a side's own forces do, and say so if it was not the player's decision."""
-    is_chosen = last is not None and (row.time, row.sector) == (last.time, last.seen.get("sector"))
+    is_chosen = last is not None and not last.delegated and (row.time, row.sector) == _address(last)[:2]
     text = OWN[Event(row.event)]
     if row.event == Event.OPPORTUNITY:
         is_held = (
@@ -126,7 +169,7 @@ def _told(row: Row, seat: str) -> tuple[str, str] | None:
     level, event = LEVELS[max(row.level, 0)], Event(row.event)
     if event in PUBLIC:
         topic, text = PUBLIC[event]
-        return topic, text.format(level=level, tier=row.tier)
+        return topic, text.format(level=level)
     match event:
         case Event.OBSERVED:
             return "monitors", f"Monitors now see {level}." if row.x else "Monitors report that it has ended."
@@ -151,48 +194,62 @@ def _told(row: Row, seat: str) -> tuple[str, str] | None:
     return None
 
 
-def _roll_call(rows: Sequence[Row], among: str) -> tuple[str, str]:
-    """Describe the states' choices without the logged reasons, which are those of the built-in rule."""
-    if len(rows) == 1:
-        choice = CHOICES[OPTIONS["call"][int(rows[0].x)]]
-        return "response", f"At tier {rows[0].tier}, {who(actor_name(rows[0].actor))} {choice}."
-    responding, fighting = sum(row.x != DECLINE for row in rows), sum(row.x == FORCE for row in rows)
-    force = f", {fighting} of them with combat forces" if responding else ""
-    return "response", f"At tier {rows[0].tier}, {responding} of {among.format(len(rows))} respond{force}."
-
-
-def _delegated_call(rows: Sequence[Row]) -> tuple[str, str]:
-    """Describe a call of the seat's own states that the player was not asked about."""
-    responding, fighting = sum(row.x != DECLINE for row in rows), sum(row.x == FORCE for row in rows)
-    if len(rows) == 1:
-        choice = ("declined", "gave support", "sent combat forces")[int(rows[0].x)]
-        result = f"{who(actor_name(rows[0].actor))} {choice}"
+def _arrived(row: Row, response: TierResponse) -> tuple[str, str] | None:
+    """Describe what has arrived when a tier is delivered, or when the sides stop waiting for one that is not."""
+    is_local, arrived = response.latest.is_local, strength(row.x, response.terms.required)
+    if row.event == Event.TIER_DELIVERED:
+        text = "Ukraine's agreed local action is in place." if is_local else f"At tier {row.tier}, {arrived}."
+    elif response.delivered <= row.time / HOUR:
+        return None
     else:
-        result = f"{responding or 'none'} of the {len(rows)} states responded"
-        result += f", {fighting or 'none'} of them with combat forces" if responding else ""
-    return "response", f"An earlier call of tier {rows[0].tier} was decided without you: {result}."
+        text = f"The wait for tier {row.tier} is over: {'Ukraine has not acted' if is_local else arrived}."
+    return "response", text
 
 
-def delegated(rows: NDArray[Any], seat: str, asked: Sequence[Question], opening: str) -> str:
-    """Return sentences on what was done in a seat's name in some log rows, apart from the decisions `asked`.
+def _before_you(call: Call) -> str:
+    """Return a clause on a call that awaits the seat's answer. Under a quorum, nobody has responded yet."""
+    options = [choice["option"] for choice in call.choices.values()]
+    if len(options) == 1:
+        is_offer = call.terms.quorum and options != [DECLINE]
+        return f"{who(*call.choices)} {f'offers to {PLURALS[options[0]]}' if is_offer else VERBS[options[0]]}"
+    willing = len(options) - options.count(DECLINE)
+    force = f", {options.count(FORCE) or 'none'} with combat forces" if willing else ""
+    verb = "are willing to respond" if call.terms.quorum else "respond"
+    return f"before your turn, {willing} of {len(options)} states {verb}{force}"
+
+
+def delegated(
+    rows: NDArray[Any], start: int, world: World, seat: str, asked: Sequence[Question], opening: str
+) -> str:
+    """Return sentences on what was done in a seat's name from the row `start` on, apart from the decisions `asked`.
 
     `opening` begins the first sentence. The result is empty for a partner that had no other call.
     """
-    chosen = {_address(question) for question in asked if question.seat == seat}
+    new, chosen = rows[start:], {_address(question) for question in asked if question.seat == seat}
     if seat in SIDES:
-        return _delegated_violations(rows[rows["actor"] == SIDES[seat]], chosen, opening)
-    is_own = (rows["event"] == Event.OPTION_CHOSEN) & np.isin(rows["actor"] - FIRST_STATE, members(seat))
-    calls: dict[tuple[int, int, int], float] = {}
-    for row in map(Row._make, rows[is_own & (rows["z"] != Reason.WEAK_EVIDENCE)].tolist()):
-        if (call := (row.time, row.sector, row.tier - 1)) not in chosen:
-            calls[call] = max(calls.get(call, DECLINE), row.x)
-    if not calls:
+        return _delegated_violations(new[new["actor"] == SIDES[seat]], chosen, opening)
+    is_own = (new["event"] == Event.OPTION_CHOSEN) & np.isin(new["actor"] - FIRST_STATE, members(seat))
+    own = new[is_own & (new["z"] != Reason.WEAK_EVIDENCE)]
+    states: dict[Row, list[str | None]] = defaultdict(list)  # by the time, place and tier of a call
+    for row in map(Row._make, own.tolist()):
+        if (row.time, row.sector, row.tier - 1) not in chosen:
+            call = Row(row.time, row.event, sector=row.sector, case=row.case, tier=row.tier)
+            states[call].append(actor_name(row.actor))
+    if not states:
         return ""
-    counts = Counter(calls.values())
-    words = {DECLINE: "declined", SUPPORT: "met with support", FORCE: "met with combat forces"}
-    parts = [f"{counts[option]} {text}" for option, text in words.items() if counts[option]]
-    by_some = " by at least one state" if seat == "coalition" and set(counts) != {DECLINE} else ""
-    number = "1 call was" if len(calls) == 1 else f"{len(calls)} calls were"
+    responses, counts = responses_to(own["case"], rows, world), Counter[str]()
+    for call, names in states.items():
+        statuses = {status for name, status in _call(responses, call).statuses.items() if name in names}
+        counts[next(status for status in (FORCE, SUPPORT, BLOCKED, DECLINE) if status in statuses)] += 1
+    words = {
+        DECLINE: "declined",
+        BLOCKED: "accepted but blocked by the quorum",
+        SUPPORT: "met with support",
+        FORCE: "met with combat forces",
+    }
+    parts = [f"{counts[status]} {text}" for status, text in words.items() if counts[status]]
+    by_some = " by at least one state" if seat == "coalition" and counts[SUPPORT] + counts[FORCE] else ""
+    number = "1 call was" if len(states) == 1 else f"{len(states)} calls were"
     return f"{opening}, {number} answered for you: {listed(parts)}{by_some}."
 
 
@@ -231,7 +288,7 @@ def news_lines(
     before, after = _near(events, now), _near(events, last)
     if any(event in before for event in after):
         before, after = [event for event in events if event in before or event in after], []
-    yield from _listed("After your last decision", after)
+    yield from _listed(f"After {'the model’s' if last and last.delegated else 'your'} last decision", after)
     start = last.time / HOUR if last else 0.0
     if now and now.time / HOUR - start > RECENT_HOURS:
         russia, ukraine = (
@@ -256,9 +313,10 @@ def _listed(heading: str, events: Sequence[News]) -> Iterator[str]:
     yield f"{heading}, in the {events[0]['sector']} sector:"
     routine = [k for k, event in enumerate(events) if event["topic"] == "monitors"][1:-1]
     omitted = routine[: max(len(events) - MOST_LINES, 0)]
-    lines = [
-        f"  {when(event['hours'])}  {event['text']}" for k, event in enumerate(events) if k not in omitted
-    ]
-    if len(lines) > MOST_LINES + 1:
-        lines[HEAD : HEAD - MOST_LINES] = [f"  ({len(lines) - MOST_LINES} further events)"]
-    yield from lines
+    kept = [event for k, event in enumerate(events) if k not in omitted]
+    gap = range(HEAD, len(kept) + HEAD - MOST_LINES) if len(kept) > MOST_LINES + 1 else ()
+    for is_left_out, group in groupby(
+        enumerate(kept), lambda each: each[0] in gap and each[1]["topic"] != "call"
+    ):
+        lines = [f"  {when(event['hours'])}  {event['text']}" for _, event in group]
+        yield from [f"  ({len(lines)} further events)"] if is_left_out and len(lines) > 1 else lines

@@ -192,6 +192,14 @@ def read_orders(record: Record, seats: Sequence[str]) -> tuple[Order, ...]:
     return tuple(found)
 
 
+def read_delegated(record: Record) -> list[int]:
+    """Return the numbers of the decisions that were left to the built-in agent. Before release 2.0, none was noted."""
+    numbers = record.get("delegated", [])
+    if not isinstance(numbers, list) or any(type(number) is not int for number in numbers):
+        raise damaged("delegated", numbers)
+    return numbers
+
+
 def check_replay(
     record: Record,
     asked: Sequence[Question],
@@ -289,7 +297,8 @@ def _account(record: Record) -> list[str]:
     ]
     for number, each in enumerate(record["decisions"], 1):
         asked = f"{number}. On {when(each['hours'])}, {each['seat']}: {each['text']}."
-        chosen = f"Chosen: {each['choice']}." if each["choice"] else "Not yet decided."
+        how = "Chosen by the model" if number in record.get("delegated", ()) else "Chosen"
+        chosen = f"{how}: {each['choice']}." if each["choice"] else "Not yet decided."
         entries.append((number, 0, f"  {asked} Options: {', '.join(each['options'])}. {chosen}"))
     ending = (
         f"The cease-fire {record['ending']['text']}." if record["ending"] else "The game is not finished."

@@ -45,6 +45,8 @@ class Question:
         Russia's and Ukraine's payoffs so far.
     choice : str or None
         The player's answer, once there is one.
+    delegated : bool
+        Whether the player left that answer to the built-in agent.
     hours_left : float or None
         During a major attack, the hours for which it must still go on to end the cease-fire.
     order : str or None
@@ -60,6 +62,7 @@ class Question:
     place: int
     payoffs: list[float]
     choice: str | None = None
+    delegated: bool = False
     hours_left: float | None = None
     order: str | None = None
 

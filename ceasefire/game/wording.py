@@ -13,18 +13,13 @@ from environment.data import tables
 from environment.engine.compiled_scenario import QUORUM, RUSSIA, SIDES, World
 from environment.frameworks.framework import load_measures, short_title
 from environment.log import STANCES
-from environment.parties import AT_START, CALLED, CAME, COMING, WILL_NOT
+from environment.narration.responses import TierResponse
+from environment.parties import AT_START
 from environment.state import ATTACK
-from environment.support.formatting import listed, who
+from environment.support.formatting import format_percent, listed, who
 from experiments.settings.scenario import Scenario
 
 NAMES = {"russia": "Russia", "ukraine": "Ukraine", "coalition": "the coalition"}
-TIER_STATES = {
-    COMING: "has not been called",
-    CALLED: "has been called",
-    CAME: "has arrived",
-    WILL_NOT: "did not arrive in time",
-}
 PICKED = "This cease-fire was picked because it reaches a crisis, so it is not typical."
 ORDERS = {
     MODEL: "let the model decide",
@@ -84,22 +79,25 @@ def headline(question: Question) -> str:
     return "review of the cease-fire"
 
 
-def facts(question: Question, world: World) -> dict[str, str]:
-    """Return what the seat knows at a decision, as a few sentences under each of several headings."""
+def facts(question: Question, world: World, tiers: Mapping[int, TierResponse]) -> dict[str, str]:
+    """Return what the seat knows at a decision, as a few sentences under each of several headings.
+
+    `tiers` has the responses to any open case against the side that decides.
+    """
     if question.kind == "call":
         groups = _call(question, world)
     else:
-        groups = _own_situation(question, world) | {"Background": _background(question.seen, world)}
+        groups = _own_situation(question, tiers) | {"Background": _background(question.seen, world)}
     return {heading: " ".join(sentences) for heading, sentences in groups.items() if sentences}
 
 
-def _own_situation(question: Question, world: World) -> dict[str, list[str]]:
+def _own_situation(question: Question, tiers: Mapping[int, TierResponse]) -> dict[str, list[str]]:
     """Return sentences on a decision of Russia or Ukraine, by heading."""
     seen = question.seen
     match question.kind:
         case "opportunity":
             opening = f"You have an opportunity to violate the cease-fire in the {_sector(seen)} sector."
-            return {"The opportunity": [opening, _value(seen)], "The response": _case(seen)}
+            return {"The opportunity": [opening, _value(seen)], "The response": _case(seen, tiers)}
         case "review":
             return {
                 "Your violation": [
@@ -107,7 +105,7 @@ def _own_situation(question: Question, world: World) -> dict[str, list[str]]:
                     f"Its level is {LEVELS[seen['level']]}.",
                     _value(seen),
                 ],
-                "The response": _case(seen) or ["No case is open against you there."],
+                "The response": _case(seen, tiers) or ["No case is open against you there."],
                 "The danger": _collapse(question),
             }
         case "reply":
@@ -185,12 +183,21 @@ def _value(seen: dict[str, Any]) -> str:
     return f"The military value of the opportunity is {seen['value']:.1f}, where about 1 is typical."
 
 
-def _case(seen: dict[str, Any]) -> list[str]:
+def _case(seen: dict[str, Any], tiers: Mapping[int, TierResponse]) -> list[str]:
     if not seen["confirmed"]:
         return []
-    tiers = [f"tier {k + 1} {TIER_STATES[state]}" for k, state in enumerate(seen["tiers"])]
-    opening = f"A case against you there is at hour {seen['clock']:.0f}"
-    return [f"{opening}: {listed(tiers)}." if tiers else f"{opening}."]
+    statuses = (f"Tier {k} {_tier_status(tiers.get(k))}." for k in range(1, len(seen["tiers"]) + 1))
+    return [f"A case against you there is at hour {seen['clock']:.0f}.", *statuses]
+
+
+def _tier_status(response: TierResponse | None) -> str:
+    if response is None:
+        return "has not been called"
+    if response.arrivals:
+        return f"has {format_percent(response.share())} of its requested strength in place"
+    if any(not response.latest.is_blocked(state) for state in response.honoured):
+        return "has been called, and its response is on its way"
+    return "has been called, but nobody responds"
 
 
 def _background(seen: dict[str, Any], world: World) -> list[str]:

@@ -19,7 +19,7 @@ from analysis.wording.limits import scenario_caveats
 from analysis.wording.notes import Note
 from analysis.wording.setting_words import describe_settings, describe_setup
 from ceasefire.api.sweeps import comparison
-from ceasefire.page.replay.playback import Playback, idle
+from ceasefire.page.replay.playback import Playback
 from environment.data import tables
 from environment.errors import BadInput, nearest
 from environment.frameworks import framework as frameworks
@@ -225,18 +225,13 @@ def playback(request: CeasefireRequest) -> dict[str, Any]:
         "caveats": [Note.of(note).brief for note in scenario_caveats(scenario)],
         "changed": _counterfactual(request),
         "tiers": [
-            {
-                "name": tier.name,
-                "opens": tier.opens_hours.value,
-                "due": tier.deadline_hours.value,
-                "idle": idle(tier),
-            }
+            {"name": tier.name, "opens": tier.opens_hours.value, "due": tier.deadline_hours.value}
             for tier in tiers
         ],
         "horizon": float(scenario.values["scenario.days"]),
         "ending": outcomes["ending"],
         "days": round(float(outcomes["days_survived"]), 2),
-        **Playback(map(record, rows)).as_json(tiers),
+        **Playback(map(record, rows), scenario.world).as_json(),
     }
 
 

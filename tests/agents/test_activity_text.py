@@ -70,7 +70,9 @@ def test_reported_arrival_times_and_strengths_match_the_log() -> None:
     due = [each for each in found if each.what == SENDS and each.until and each.until < closed]
     delivered = [each for each in found if each.what == DELIVERED]
     assert len(due) > 10 and all((each.tier, each.until) in arrived for each in due)
-    assert len(delivered) > 10 and all(arrived[each.tier, each.since] == each.strength for each in delivered)
+    assert len(delivered) > 10 and all(
+        round(arrived[each.tier, each.since], 6) == each.strength for each in delivered
+    )
 
 
 def test_states_are_blocked_by_a_lead_that_declines() -> None:

@@ -3,7 +3,7 @@
 import pytest
 
 from analysis.wording.setting_words import describe_settings
-from ceasefire.page.replay.playback import idle
+from ceasefire.page.dashboard.breach import idle
 from ceasefire.solvers.games.ceasefire_parameters import case_parameters
 from environment.errors import BadInput
 from environment.frameworks import framework as frameworks

@@ -6,6 +6,7 @@ import copy
 import io
 import json
 import pickle
+import re
 import runpy
 from pathlib import Path
 from typing import Any
@@ -244,7 +245,7 @@ def test_news_tells_a_side_of_its_own_violations_only_and_hides_secret_changes()
         Row(4, Event.RELIABILITY_CHANGES, x=0.9, y=1.0),
     ]
     told = {
-        seat: [e["text"] for e in known_events(np.array(log, ROW), seat)]
+        seat: [e["text"] for e in known_events(np.array(log, ROW), scenarios.resolve().world, seat)]
         for seat in ("russia", "ukraine", "usa")
     }
     public = ["The reliability of the coalition states is now 90%."]
@@ -267,9 +268,9 @@ def test_a_player_learns_whether_an_order_was_carried_out(restraint: int, text: 
 
 def test_a_single_state_is_told_of_the_answers_before_and_after_its_own() -> None:
     game = Game("Germany", **ATTACK, **{"reliability.usa": 0})
-    assert "of the 12 states asked before you respond" in game.decision.news[-1]
+    assert re.search(r"before your turn, \d+ of 12 states respond", game.decision.news[-1])
     game.choose("support")
-    assert "of the remaining 23 states respond" in game.closing_news[1]
+    assert "of 35 states respond" in game.closing_news[1]
 
 
 def test_decisions_are_plain_data_without_a_score_or_the_built_in_reasons() -> None:
@@ -409,6 +410,7 @@ def test_a_record_includes_the_files_that_it_was_played_with(tmp_path: Path) -> 
         ({"orders": [{"seat": "russia"}]}, "damaged"),
         ({"orders": [{"after": 0, "seat": "russia", "order": "force"}]}, "model or comply"),
         ({"decisions": None}, "damaged"),
+        ({"delegated": ["1"]}, "damaged"),
         ({"ending": {"kind": "survived"}}, "checksum"),
         ({"choices": None}, "damaged"),
         ({"seed": "5"}, "damaged"),
@@ -433,12 +435,24 @@ def test_a_damaged_or_foreign_record_is_refused(change: dict[str, Any], message:
         Game.load(under_way().record() | change)
 
 
+def test_copies_and_records_remember_which_decisions_were_delegated() -> None:
+    game = Game("russia", days=20)
+    game.choose("comply")
+    game.delegate()
+    game.choose(game.decision.options[0])
+    assert game.delegated == game.copy().delegated == Game.load(game.record()).delegated == (2,)
+    earlier = {key: value for key, value in game.record().items() if key != "delegated"}
+    assert Game.load(earlier | {"checksum": records.checksum(earlier)}).choices == game.choices
+
+
 def test_a_record_tells_its_game_even_to_a_release_that_cannot_replay_it() -> None:
     game = delegated(Game("ukraine", days=40, **{"endings.review_phase": 0}))
     later = game.record() | {"version": 99, "model_version": 99, "settings": {"new.parameter": 1}}
     told = " ".join(Game.describe(later).split())
-    assert told.count("Chosen:") == len(game.choices) and told.endswith("The cease-fire lasted all 40 days.")
-    assert "Options: keep, renounce. Chosen: keep." in told and "new.parameter = 1" in told
+    assert told.count("Chosen by the model:") == len(game.choices) and told.endswith(
+        "The cease-fire lasted all 40 days."
+    )
+    assert "Options: keep, renounce. Chosen by the model: keep." in told and "new.parameter = 1" in told
     assert "Not yet decided" in " ".join(Game.describe(under_way().record()).split())
     with pytest.raises(BadInput, match="damaged"):
         Game.describe(later | {"decisions": [3]})

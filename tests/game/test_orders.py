@@ -151,9 +151,11 @@ def test_an_order_that_a_seat_cannot_give_is_refused():
 def test_the_first_screen_tells_an_earlier_call_as_past_and_not_the_players():
     game = Game("coalition", crisis=True, standing_orders=True, replication=8, model_version=9)
     news = " ".join(game.decision.news)
-    assert "An earlier call of tier 2 was decided without you: none of the 35 states responded." in news
     assert (
-        "states asked" not in news
+        "An earlier call of tier 2 was decided without you. Its result: none of 35 states responds." in news
+    )
+    assert (
+        "At tier 2, " not in news
         and "27 calls were answered for you: 7 declined and 20 met with combat forces" in news
     )
 
@@ -161,7 +163,9 @@ def test_the_first_screen_tells_an_earlier_call_as_past_and_not_the_players():
 def test_states_that_were_never_asked_are_not_said_to_decline():
     game = Game("russia", **ATTACK | {"response.posterior_to_act": 1, "script.level": 4, "days": 5})
     told = [event["text"] for each in delegated(game).earlier_decisions for event in each.events]
-    assert any("evidence is too weak" in text for text in told) and not any("states asked" in t for t in told)
+    assert any("evidence is too weak" in text for text in told) and not any(
+        "states respond" in t for t in told
+    )
 
 
 @pytest.mark.quick_cases(1)

@@ -2,18 +2,19 @@
 
 from __future__ import annotations
 
+import math
 import re
 
 import pytest
 
 from agents.russia import Russia
+from analysis.one_run.account import at
 from analysis.one_run.history import History
 from ceasefire.page.dashboard import pictures
 from ceasefire.page.dashboard.breach import open_breaches
 from ceasefire.page.dashboard.decisions import HELD_BACK, NOT_BEST, russias_options
-from ceasefire.page.dashboard.model import DashboardModel
+from ceasefire.page.dashboard.model import DashboardModel, history_of
 from ceasefire.page.mesa import OPENING
-from ceasefire.page.replay.map import at
 from environment.log import Event, record
 from environment.model import CeasefireModel
 from environment.rules.draws import HOUR
@@ -60,7 +61,7 @@ def test_the_jumps_stop_once_within_each_major_attack_and_change_no_event(framew
     for replication in (4, 8, 16):
         model, whole = (kind(framework, replication=replication) for kind in (DashboardModel, CeasefireModel))
         whole.run()
-        violations = History(map(record, whole.log)).violations
+        violations = History(map(record, whole.log), whole.world).violations
         attacks = [each for each in violations if (each.side, each.level) == ("Russia", 5)]
         hours = []
         while model.run_to_next_attack():
@@ -93,8 +94,23 @@ def test_a_tile_shows_a_states_strongest_choice_in_the_breach_of_the_cards(setti
     for time in sorted(calls):
         model.run_until(time / HOUR + 0.01)
         breach = open_breaches(model)[0]
-        assert at(breach["sector"]) in pictures.tiers(model)
-        assert choices_on_tiles(model) == strongest_logged_choices(model, breach["case"])
+        number = next((k for k, case in history_of(model).numbered_cases.items() if case is breach.case), 0)
+        assert at(breach.sector) in pictures.tiers(model)
+        assert choices_on_tiles(model) == strongest_logged_choices(model, number)
+
+
+@pytest.mark.slow
+def test_the_cards_and_their_clock_stand_still_once_the_attack_has_ended():
+    model = DashboardModel(**OPENING)
+    model.run_to_next_attack()
+    attack, cards = open_breaches(model)[0].violation, set()
+    while attack.case.closed == math.inf:
+        if open_breaches(model)[0].violation is attack and attack.end < math.inf:
+            cards.add(re.sub(r" It is one of \d open breaches.", "", pictures.tiers(model)))
+        model.run_for(3)
+        history_of(model)
+    [shown] = cards
+    assert "a major attack that has ended" in shown and f"at hour {attack.end - attack.start:.0f} " in shown
 
 
 @pytest.mark.slow

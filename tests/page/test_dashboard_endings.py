@@ -7,7 +7,6 @@ from collections import Counter
 
 import pytest
 
-from agents.doing import Snapshot
 from agents.russia import Russia
 from ceasefire.page.dashboard import pictures
 from ceasefire.page.dashboard.chart import course
@@ -196,18 +195,3 @@ def test_the_age_of_an_escalated_violation_belongs_to_the_level_at_which_it_bega
     escalation = next(row for row in model.log if row.event == Event.VIOLATION_ESCALATES and row.level == 5)
     hours = round(76 - record(escalation)["t"])
     assert f"A major attack at Pokrovsk for {hours} hours; began as a local incursion 72 hours ago." in screen
-
-
-def test_the_first_level_of_every_violation_is_the_one_in_the_log():
-    model, seen = CeasefireModel(**EARLY_ATTACK), set()
-    while model.running:
-        model.run_for(12)
-        begun = [record(row) for row in model.log if row.event == Event.VIOLATION_BEGINS]
-        first_levels = {(event["actor"], event["sector"]): event["level"] for event in begun}
-        snapshot = Snapshot(model)
-        for each in (*snapshot.leadership(0), *snapshot.leadership(1)):
-            if each.level:
-                first = first_levels[each.who, each.sector]
-                assert pictures._first_level(model, each) == first
-                seen.add((each.who, first < each.level))
-    assert seen >= {("Russia", True), ("Russia", False), ("Ukraine", False)}

@@ -1,4 +1,4 @@
-"""The replay of an event log has correct captions, rows, tier statuses and timeline marks."""
+"""The replay of an event log has correct captions, rows and timeline marks."""
 
 from __future__ import annotations
 
@@ -13,24 +13,18 @@ from experiments.compiled import run, simulate_many
 from experiments.settings.scenario import resolve
 from tests.support.event_logs import event
 
-TIERS = frameworks.load("multi-tier").tiers
+WORLD = resolve().world
 ATTACK = event(100, "violation_begins", "Russia", level=5)
 OPENED = event(130, "case_opened", "Russia", case=1, clock=30)
 COLLAPSE = event(220, "ending", sector=None, ending="collapse")
 
 
 def played(*events: dict[str, Any]) -> dict[str, Any]:
-    return Playback(events).as_json(TIERS)
+    return Playback(events, WORLD).as_json()
 
 
 def captions(story: dict[str, Any]) -> str:
     return " ".join(moment["text"] for moment in story["moments"])
-
-
-def state(story: dict[str, Any], number: int, t: float) -> tuple[str, str]:
-    """Return a tier's status and text at an hour."""
-    found = [each for each in story["breaches"][0]["tiers"][number - 1]["states"] if each[0] <= t][-1]
-    return found[1], found[2]
 
 
 def rows(story: dict[str, Any]) -> dict[str, Any]:
@@ -79,43 +73,6 @@ def test_a_major_attack_is_marked_and_its_caption_names_the_place() -> None:
     assert story["spells"] == [{"side": "Russia", "sector": "Lyman", "steps": [[100, 5]], "to": None}]
 
 
-def test_tiers_wait_for_verification_until_their_deadline() -> None:
-    story = played(ATTACK, COLLAPSE)
-    assert state(story, 1, 110)[0] == "waits"
-    assert state(story, 1, 125) == ("failed", "The breach is not verified yet, and the deadline has passed.")
-    assert state(story, 2, 110)[0] == "" and state(story, 2, 130)[0] == "waits"
-    assert state(story, 3, 180)[0] == "waits"
-
-
-def test_a_tier_says_who_responded_and_whether_it_was_enough() -> None:
-    tier = {"case": 1, "tier": 2}
-    called = event(130, "tier_opened", **tier)
-    answers = [
-        event(130, "option_chosen", name, option=option, reasons=[], **tier)
-        for name, option in (("France", "force"), ("Spain", "decline"))
-    ]
-    story = played(ATTACK, OPENED, called, *answers, event(172, "deadline_missed", **tier), COLLAPSE)
-    assert state(story, 2, 140) == ("waits", "Of the states asked, 1 sends combat forces and 1 declines.")
-    assert state(story, 2, 180)[0] == "failed"
-    story = played(ATTACK, OPENED, called, *answers, event(150, "tier_delivered", **tier), COLLAPSE)
-    assert state(story, 2, 160)[0] == "done" and "promised strength has arrived." in captions(story)
-
-
-def test_a_tier_keeps_the_released_keys_on_who_was_called_and_came() -> None:
-    tier = {"case": 1, "tier": 2}
-    story = played(
-        ATTACK,
-        OPENED,
-        event(130, "tier_opened", **tier),
-        event(130, "response_decided", "France", honoured="yes", **tier),
-        event(130, "response_decided", "Spain", honoured="no", **tier),
-        event(136, "response_arrived", "France", **tier),
-        COLLAPSE,
-    )
-    second = story["breaches"][0]["tiers"][1]
-    assert [second[key] for key in ("at", "called", "came", "arrived")] == [130, 2, ["France"], [136]]
-
-
 def test_the_replay_has_each_states_choice_and_reasons_at_each_call() -> None:
     tier = {"case": 1, "tier": 2}
     choices = [
@@ -129,36 +86,31 @@ def test_the_replay_has_each_states_choice_and_reasons_at_each_call() -> None:
             (150, "United States", "support", ["war_risk"]),
         )
     ]
-    story = played(ATTACK, OPENED, event(130, "tier_opened", **tier), *choices, COLLAPSE)
+    calls = (
+        event(130, "tier_opened", **tier),
+        *choices[:3],
+        event(150, "tier_called_again", **tier),
+        *choices[3:],
+    )
+    story = played(ATTACK, OPENED, *calls, COLLAPSE)
     first, second = rows(story)["Coalition"]["notes"]
-    assert first[:2] == (130, "Asked at tier 2, 0 of 2 states respond.")
+    assert first[:2] == (130, "Tier 2 is called: none of 3 states responds.")
     assert first[2] == ["Spain, France: declines (it is fatigued)."]
-    assert second[:2] == (150, "Asked again at tier 2, 2 of 3 states respond (France with combat forces).")
+    assert second[:2] == (150, "Tier 2 is called again: 2 of 3 states respond, 1 with combat forces.")
     assert second[2][0] == "France: sends combat forces (the breach is severe)."
     assert "Germany: supports without combat (its pledge rules out troops)." in second[2]
     usa = rows(story)["United States"]
-    assert usa["notes"] == [
-        (130, "Declines.", []),
-        (150, "Supports without combat because it fears direct war.", []),
+    assert [note[:2] for note in usa["notes"]] == [
+        (130, "Tier 2 is called: it declines."),
+        (150, "Tier 2 is called again: it supports without combat (it fears direct war)."),
     ]
     assert usa["bars"] == [(150, None, False)]
-    assert state(story, 2, 140) == (
-        "failed",
-        "The United States declines. Of the other states asked, 2 decline.",
-    )
-    again = "The tier is called again. The United States supports without combat (it fears direct war)."
-    assert state(story, 2, 160)[0] == "waits" and state(story, 2, 160)[1].startswith(again)
 
 
 @pytest.mark.parametrize(("acts", "words"), [("yes", "in self-defence"), ("no", "are not ready")])
 def test_the_caption_of_an_attack_says_whether_ukraine_counters_it(acts: str, words: str) -> None:
     text = captions(played(ATTACK, event(100, "self_defence", "Ukraine", acts=acts), COLLAPSE))
     assert "Russia begins a major attack at Lyman. Ukraine's forces at Lyman" in text and words in text
-
-
-def test_small_violations_do_not_call_the_last_tier() -> None:
-    story = played({**ATTACK, "level": 2}, COLLAPSE)
-    assert state(story, 3, 200) == ("", "Only for a major attack.")
 
 
 @pytest.mark.parametrize(
@@ -193,11 +145,8 @@ def test_every_log_can_be_played(framework: str) -> None:
     endings = list(simulate_many(scenario, 1, range(20))["ending"])
     for k in {endings.index(ending) for ending in endings}:
         rows, outcomes = run(scenario, 1, k)
-        story = Playback(map(record, rows)).as_json(scenario.framework.tiers)
+        story = Playback(map(record, rows), scenario.world).as_json()
         times = [moment["t"] for moment in story["moments"]]
         assert times == sorted(times) and times[-1] == pytest.approx(24 * outcomes["days_survived"], abs=0.01)
         assert 2 <= sum(moment["key"] for moment in story["moments"]) <= MOST
         assert all(moment["text"] for moment in story["moments"])
-        for breach in story["breaches"]:
-            assert len(breach["tiers"]) == len(scenario.framework.tiers)
-            assert all(each["states"][0][0] <= each["states"][-1][0] for each in breach["tiers"])

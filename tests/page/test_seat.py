@@ -35,8 +35,12 @@ def test_a_seat_shows_the_decisions_of_the_game_with_the_same_settings(party: st
         assert tuple(option["key"] for option in shown["options"]) == game.decision.options
         game.delegate()
     finished = seat.play({**request, "finish": True})
-    assert finished["choices"] == list(game.choices) != []
-    assert "same choices" in finished["ending"]["comparison"]
+    assert finished["choices"] == ["delegate"] * len(game.choices) != []
+    assert [(each["by"], each["option"]) for each in finished["ending"]["decisions"]] == [
+        ("The model", option) for option in game.choices
+    ]
+    assert "made every choice" in finished["ending"]["comparison"]
+    assert "same choices" in seat.play({**request, "choices": list(game.choices)})["ending"]["comparison"]
 
 
 @pytest.mark.slow
@@ -190,6 +194,19 @@ def test_a_standing_order_is_kept_in_the_link_and_an_old_link_keeps_its_version(
         page.goto(f"{served.address}#seat=russia&game=3-0&choices=expanded_attack")
     page.wait_for_url("**v=1*")
     assert asked.value.post_data_json["game_version"] == 1 and asked.value.post_data_json["orders"] == {}
+
+
+def test_a_debrief_and_its_link_tell_the_players_choices_from_the_models(
+    context: BrowserContext, served: Served
+) -> None:
+    page = open_page(context.new_page(), f"{served.address}#seat=russia&v={VERSION}&choices=comply")
+    page.click("#seat-finish")
+    page.wait_for_url("**choices=comply.delegate*")
+    page.reload()
+    page.wait_for_selector(".seat-decision")
+    first, *others = page.locator(".seat-decision summary").all_inner_texts()
+    assert first.endswith("You chose: Comply") and others
+    assert all("The model chose: " in each for each in others)
 
 
 def test_a_link_that_is_pasted_into_an_open_tab_shows_its_section(

@@ -12,11 +12,11 @@ from itertools import islice
 from typing import Any
 from weakref import WeakKeyDictionary
 
+from analysis.one_run.account import at
 from analysis.one_run.history import LEVEL_PHRASES
 from ceasefire.game.news import when
 from ceasefire.page.dashboard.model import fatal_violation, renunciation, rows_since
 from ceasefire.page.dashboard.peace_or_war import Weighing, reviews_by_built_in_rule, weigh, weighing_at
-from ceasefire.page.replay.map import at
 from environment.data import tables
 from environment.engine import questions
 from environment.engine.agenda import EventKind
@@ -152,7 +152,8 @@ def shown_decisions(model: CeasefireModel) -> list[Row]:
     """Return the order and latest review of Russia's fatal or most severe violation, or else its latest decision."""
     violations, fatal = model.state.violations, fatal_violation(model)
     worst = max(range(model.world.sectors), key=lambda k: violations.level[k])
-    sector = fatal[1] if fatal and fatal[0] == RUSSIA else worst
+    names = [each.name for each in tables.sectors()]
+    sector = names.index(fatal.sector) if fatal and fatal.side == "Russia" else worst
     began = violations.began[sector]
     rows = rows_since(model, began) if violations.level[sector] else []
     own = [row for row in rows if row.actor == RUSSIA and row.sector == sector]

@@ -2,29 +2,19 @@
 
 from __future__ import annotations
 
+import math
+
 from agents.reasoning.choice import quantal_share
-from analysis.one_run.history import EXPANDED_ATTACK
+from analysis.one_run.account import cause_of_ending, strength
+from analysis.one_run.history import Violation
 from ceasefire.page.dashboard.decisions import shown_weighing
-from ceasefire.page.dashboard.model import (
-    call_in_python,
-    fatal_violation,
-    final_rows,
-    recent_rows,
-    renunciation,
-)
+from ceasefire.page.dashboard.model import final_rows, history_of
 from ceasefire.page.dashboard.peace_or_war import Weighing, reviews_by_built_in_rule
-from ceasefire.page.replay.choices import Call
-from ceasefire.page.replay.map import at
-from ceasefire.page.replay.playback import ENDINGS, LEVELS, Playback
-from environment.data import tables
+from ceasefire.page.replay.playback import ENDINGS
 from environment.engine.compiled_scenario import RUSSIA, SIDES, UKRAINE
-from environment.events.commitments import weight_taking_part
-from environment.events.endings import DIRECT_WAR, SURVIVED
-from environment.log import ENDINGS as ENDING_NAMES
-from environment.log import Event, Row, record
+from environment.log import Event
 from environment.model import CeasefireModel
-from environment.rules.draws import DAY, HOUR
-from environment.state import case_slot
+from environment.narration.responses import BLOCKED, TierResponse
 from environment.support.formatting import counted, format_percent, listed, told_apart, typeset
 
 BY_CHANCE = "Choices in the model are partly random, and the chance of this one was {chance}."
@@ -32,18 +22,20 @@ BY_CHANCE = "Choices in the model are partly random, and the chance of this one 
 
 def explain_ending(model: CeasefireModel) -> str:
     """Return HTML that says how a finished run ended, why, and what followed."""
-    review, fatal = renunciation(model), fatal_violation(model)
-    side = SIDES[review.actor] if review else ""
-    headline = ENDINGS[ENDING_NAMES[model.ending]][0].format(days=model.now / DAY, side=side)
-    if review:
-        reasons = _renunciation(model, review.actor)
-    elif fatal is None:
-        reasons = "Neither side renounced it, no major attack made it collapse, and no direct war broke out."
-    elif model.ending == DIRECT_WAR:
-        reasons = _direct_war(final_rows(model, Event.EXCHANGE)[-1])
+    history = history_of(model)
+    headline = ENDINGS[history.ending][0].format(days=history.end / 24, side=history.renouncer)
+    if history.renouncer:
+        reasons = _renunciation(model, SIDES.index(history.renouncer))
+    elif exchange := history.fatal_exchange:
+        reasons = (
+            f"{cause_of_ending(history)} Any such exchange may escalate to a war between Russia and the partners. "
+            f"For this one, the chance was {format_percent(exchange['chance'])}."
+        )
+    elif fatal := history.fatal:
+        reasons = f"{cause_of_ending(history)} {_response_to_attack(model, fatal)}"
     else:
-        reasons = f"{_collapse(model, *fatal)} {_response_to_attack(model, *fatal)}"
-    title = "This cease-fire did not end" if model.ending == SURVIVED else "Why did this cease-fire end?"
+        reasons = "Neither side renounced it, no major attack made it collapse, and no direct war broke out."
+    title = "This cease-fire did not end" if history.ending == "survived" else "Why did this cease-fire end?"
     return f"""<div class="ending"><h3>{title}</h3>
         <p><b>{headline}</b> {reasons}</p><p>{_aftermath(model)}</p></div>"""
 
@@ -104,54 +96,30 @@ def _ukraines_reasons(model: CeasefireModel) -> str:
     )
 
 
-def _direct_war(exchange: Row) -> str:
-    forces = f"responding at tier {exchange.tier}" if exchange.tier > 0 else "stationed on the line"
-    return (
-        f"During {LEVELS[exchange.level]} by Russia {at(tables.sectors()[exchange.sector].name)}, the partners’ "
-        f"forces {forces} exchanged fire with Russian forces. Any such exchange may escalate to a war between Russia "
-        f"and the partners. For this one, the chance was {format_percent(exchange.y)}."
-    )
-
-
-def _collapse(model: CeasefireModel, side: int, sector: int) -> str:
-    began = int(model.live.state["v_reached"][side * model.world.sectors + sector, EXPANDED_ATTACK])
-    hours = counted(round((model.now - began) / HOUR), "hour")
-    return (
-        f"{SIDES[side]}’s major attack {at(tables.sectors()[sector].name)} began on day {began // DAY} and went on "
-        f"for {hours}, which is assumed to end a cease-fire."
-    )
-
-
-def _response_to_attack(model: CeasefireModel, side: int, sector: int) -> str:
+def _response_to_attack(model: CeasefireModel, attack: Violation) -> str:
     """Return sentences on what the partners did about the attack that made the cease-fire collapse."""
-    world = model.world
-    if not (world.binds[side] and any(world.tiers.partners)):
+    world, case = model.world, attack.case
+    if not (world.binds[SIDES.index(attack.side)] and any(world.tiers.partners)):
         return "This framework asks no partner to respond to it."
     if not model.in_force:
         return "The partners’ guarantee was not in force."
-    slot = call_in_python(case_slot, model.live.world[0], side, sector)
-    serial = int(model.live.state["c_serial"][slot])
-    if not serial:
+    if case is None or case.closed < math.inf:
         return (
-            f"It was not verified as a breach by {SIDES[side]} in time, so no partner was asked to halt it."
+            f"It was not verified as a breach by {attack.side} in time, so no partner was asked to halt it."
         )
-    case = Playback(map(record, recent_rows(model))).numbered_cases[serial]
-    sentences = [
-        f"At tier {number}, {len(tier.honoured)} of {counted(len(tier.answers), 'state')} asked agreed to respond, "
-        f"and {format_percent(_share_arrived(model, side, slot, number - 1))} of the requested strength had arrived."
-        for number, tier in case.tiers.items()
-        if tier.choices
-    ]
-    if any(tier.choices and tier.arrivals for tier in case.tiers.values()):
+    called = {number: tier for number, tier in case.tiers.items() if tier.latest.statuses}
+    sentences = [f"At tier {number}, {_result(tier)}." for number, tier in called.items()]
+    if any(tier.arrivals for tier in called.values()):
         sentences.append("Such help makes a halt more likely, but not certain.")
     return " ".join(sentences) or "No partner had yet been asked to halt it."
 
 
-def _share_arrived(model: CeasefireModel, side: int, case: int, tier: int) -> float:
-    """Return the strength that has arrived at a tier, as a share of that of the states that take part."""
-    live = model.live
-    requested = call_in_python(weight_taking_part, live.world[0], live.state, side, tier)
-    return float(live.state["c_arrived"][case, tier] / requested) if requested else 0.0
+def _result(tier: TierResponse) -> str:
+    call = tier.latest
+    count = f"{len(call.responding)} of {counted(len(call.statuses), 'state')} responded"
+    if blocked := call.having(BLOCKED):
+        return f"{count}, and {len(blocked)} {'was' if len(blocked) == 1 else 'were'} blocked"
+    return f"{count}; {strength(tier.share(), tier.terms.required, 'had')}" if call.responding else count
 
 
 def _aftermath(model: CeasefireModel) -> str:
@@ -172,14 +140,3 @@ def _aftermath(model: CeasefireModel) -> str:
     if model.totals.war_after:
         sentences.append("The fighting then becomes a direct war between Russia and the partners.")
     return " ".join(sentences)
-
-
-def response_to_war(model: CeasefireModel, answer: Row) -> str:
-    """Return sentences on one tier's response to the war, given its ``war_answered`` row."""
-    rows = (row for row in final_rows(model, Event.OPTION_CHOSEN) if row.case < 0 and row.tier == answer.tier)
-    call = Call(answer.time / HOUR, {event["actor"]: event for event in map(record, rows)}, repeated=False)
-    if not answer.x:
-        return f"{call.summary()} No help arrives in time."
-    if not answer.y:
-        return f"{call.summary()} Too little of the requested strength arrives ({format_percent(answer.x)})."
-    return f"{call.summary()} Of the requested strength, {format_percent(answer.x)} arrives."

@@ -1,21 +1,19 @@
-"""The model behind the Mesa dashboard, and the recent parts of its event log that the dashboard shows."""
+"""The model behind the Mesa dashboard, and the history of its run."""
 
 from __future__ import annotations
 
 import copy
 import threading
 from bisect import bisect_left
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
-from itertools import islice
-from typing import Any, NamedTuple
+from typing import NamedTuple
+from weakref import WeakKeyDictionary
 
-import numpy as np
-
+from analysis.one_run.history import History, Violation
 from environment.engine.compiled_scenario import RUSSIA, SIDES
-from environment.engine.compiler import plain
 from environment.events.endings import COLLAPSE, DIRECT_WAR, SURVIVED
-from environment.log import Event, Row
+from environment.log import Event, Row, record
 from environment.model import CeasefireModel
 from environment.rules.draws import DAY, HOUR
 from environment.state import ATTACK
@@ -101,12 +99,6 @@ class DashboardModel(CeasefireModel):
                 self.run_for(self.hours_per_step)
 
 
-def call_in_python[R](function: Callable[..., R], *arguments: Any) -> R:
-    """Call a function of the compiled loop that only reads its records and calls no other such function."""
-    source: Callable[..., R] = getattr(function, "py_func", function)
-    return source(*(plain.seen(each) if isinstance(each, np.void) else each for each in arguments))
-
-
 def final_rows(model: CeasefireModel, event: Event) -> list[Row]:
     """Return the rows of one event at the instant of the ending; none while the run goes on."""
     return [row for row in rows_since(model, model.now) if row.event == event] if model.over else []
@@ -134,19 +126,10 @@ def ending_words(model: CeasefireModel) -> str:
     return "The cease-fire lasts."
 
 
-def fatal_violation(model: CeasefireModel) -> tuple[int, int] | None:
-    """Return the side and sector of the violation that ended the cease-fire, if one has."""
-    if model.ending == DIRECT_WAR:
-        exchange = final_rows(model, Event.EXCHANGE)[-1]
-        return exchange.actor, exchange.sector
-    if model.ending != COLLAPSE:
-        return None
-    state, parameters = model.live.state, model.world.p
-    due = np.maximum(
-        state["v_reached"][:, ATTACK] / HOUR + parameters.endings_collapse_hours,
-        state["v_began"] / HOUR + parameters.halting_protected_hours,
-    )
-    return divmod(int(np.where(state["v_level"] == ATTACK, due, np.inf).argmin()), model.world.sectors)
+def fatal_violation(model: CeasefireModel) -> Violation | None:
+    """Return the violation that ended the cease-fire, if one has."""
+    history = history_of(model)
+    return None if history.renouncer else history.fatal
 
 
 def latest_events(model: CeasefireModel) -> list[Row]:
@@ -165,22 +148,14 @@ def rows_since(model: CeasefireModel, time: int) -> list[Row]:
     return model.log[bisect_left(model.log, time, key=lambda row: row.time) :]
 
 
-def recent_rows(model: CeasefireModel) -> list[Row]:
-    """Return the event log since the oldest open case or ongoing violation began.
+_HISTORIES: WeakKeyDictionary[CeasefireModel, tuple[list[Row], History]] = WeakKeyDictionary()
 
-    The first row of each violation that was already under way then is included too.
-    """
-    now, state = model.now, model.live.state
-    starts = [now, *state["c_clock"][state["c_serial"] > 0], *state["v_began"][state["v_level"] > 0]]
-    rows = rows_since(model, min(starts))
-    earlier, begun = [], set()
-    for row in rows:
-        if Event.VIOLATION_BEGINS <= row.event <= Event.HALTED and (row.actor, row.sector) not in begun:
-            begun.add((row.actor, row.sector))
-            if row.event != Event.VIOLATION_BEGINS:
-                before = islice(reversed(model.log), len(rows), None)
-                beginnings = (each for each in before if each.event == Event.VIOLATION_BEGINS)
-                earlier.append(
-                    next(each for each in beginnings if (each.actor, each.sector) == (row.actor, row.sector))
-                )
-    return sorted(earlier) + rows
+
+def history_of(model: CeasefireModel) -> History:
+    """Return the history of a model's run so far. Each call reads only the new rows of its log."""
+    if model not in _HISTORIES or _HISTORIES[model][0] is not model.log:
+        _HISTORIES[model] = model.log, History((), model.world)
+    log, history = _HISTORIES[model]
+    for row in log[len(history.events) :]:
+        history.add(record(row))
+    return history

@@ -3,23 +3,24 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Mapping
 from html import escape
+from typing import NamedTuple
 
-from agents.doing import BLOCKED, DELIVERED, Activity, Snapshot
-from ceasefire.page.dashboard.breach import BreachSnapshot
-from ceasefire.page.dashboard.model import recent_rows
-from ceasefire.page.replay.map import at
+from agents.doing import Activity, Snapshot
+from analysis.one_run.account import at, blockage
+from ceasefire.page.dashboard.breach import open_breaches
+from ceasefire.page.dashboard.model import history_of
 from environment.data import tables
-from environment.log import Event, record
 from environment.model import CeasefireModel
 from environment.narration.choice_words import reason_phrases
+from environment.narration.responses import BLOCKED, Call, TierResponse
 from environment.support.formatting import counted, listed
 
 STATUSES = {
     "force": ("sends forces", "sends combat forces"),
     "support": ("supports", "supports without combat"),
-    "decline": ("declines", "declines throughout"),
+    "decline": ("declines", "declines"),
     "blocked": ("is blocked", "is blocked by the lead or a quorum"),
     "idle": ("not asked", "not asked"),
 }
@@ -40,84 +41,81 @@ def with_tip(html: str, name: str, tip: str) -> str:
         <p class="tip" id="{tip_id}" role="tooltip">{tip}</p>"""
 
 
-def _status(activity: Activity) -> str:
-    return "blocked" if activity.what == BLOCKED else activity.option or "idle"
+class Tile(NamedTuple):
+    """What a state does after one call, and whether its response has arrived."""
+
+    status: str = "idle"
+    has_arrived: bool = False
+    call: Call | None = None
 
 
-def _is_about_war(activity: Activity) -> bool:
-    return activity.tier is not None and activity.sector is None
+def strongest(responses: Iterable[TierResponse]) -> dict[str, Tile]:
+    """Return each partner's strongest response. Of equal ones, one that has arrived counts, and then the latest."""
+    tiles = []
+    for response in responses:
+        call = response.latest
+        tiles += [
+            (state, Tile(status, state in response.arrivals, call)) for state, status in call.statuses.items()
+        ]
+    return dict(sorted(tiles, key=lambda each: (-[*STATUSES].index(each[1].status), each[1].has_arrived)))
 
 
-def strongest(activities: Sequence[Activity]) -> Activity:
-    """Return a state's strongest choice about the war, if it was asked about one, or else about the breach.
-
-    Of equal choices, one that has arrived comes first, and then the one at the highest tier.
-    """
-    candidates = [*filter(_is_about_war, activities)] or activities
-    return max(
-        candidates,
-        key=lambda each: (-[*STATUSES].index(_status(each)), each.what == DELIVERED, each.tier or 0),
-    )
-
-
-def _subject(snapshot: BreachSnapshot, shown: Sequence[Activity]) -> str:
-    """Return the heading of the tiles, which names what the states were asked about."""
-    if any(map(_is_about_war, shown)):
-        return "Each partner’s strongest response to the war"
-    if snapshot.breach:
-        return f"Each partner’s strongest response {at(snapshot.breach['sector'])}, in any tier"
-    return "How the partners decide"
+def _subject(model: CeasefireModel) -> tuple[str, Mapping[int, TierResponse]]:
+    """Return the heading of the tiles, and the responses that they show: those that the tier cards describe."""
+    to_war = history_of(model).responses.to_war
+    if any(response.calls for response in to_war.values()):
+        return "Each partner’s strongest response to the war", to_war
+    if breach := next(iter(open_breaches(model)), None):
+        return f"Each partner’s strongest response {at(breach.sector)}, in any tier", breach.tiers
+    return "How the partners decide", {}
 
 
 def state_tiles(model: CeasefireModel, snapshot: Snapshot, now: float) -> str:
-    """Return the HTML of the partners' tiles and their legend, for the breach that the tier cards describe."""
-    in_breach, weights = BreachSnapshot(model), model.world.weight
+    """Return the HTML of the partners' tiles and their legend."""
+    (subject, responses), weights = _subject(model), model.world.weight
     partners = [k for k in range(len(tables.states())) if k != model.world.ukraine_state and weights[k] > 0]
     partners.sort(key=lambda k: -weights[k])
-    tiles, responses = "", []
+    tiles, statuses, asked = "", [], strongest(responses.values())
     for k in partners:
         state, activities = tables.states()[k], snapshot.responder(k)
-        shown = strongest(in_breach.responder(k))
-        responses.append(shown)
-        status = _status(shown)
+        status, has_arrived, _ = asked.get(state.name, Tile())
+        statuses.append(status)
         label = f"{state.name}*" if state.rules_out_troops else state.name
         choice, _ = STATUSES[status]
-        arrival = " ✓" if shown.what == DELIVERED else ""
+        arrival = " ✓" if has_arrived else ""
         tip = f"<b>{state.name}</b>, strength {weights[k]:g}. Public pledge: {escape(state.pledge)}."
         tip += "".join(response_text(each, now) for each in activities)
         tile = with_tip(f"<span>{label}</span> <b>{choice}{arrival}</b>", state.name, tip)
         tiles += f'<li class="party {status}" style="--strength:{weights[k] / weights[partners[0]]:.1%}">{tile}</li>'
-    statuses = [*map(_status, responses)]
-    choices = [each for each in responses if _status(each) in VERBS]
     legend = "".join(
         f'<li class="{status}"><i>&nbsp;</i>{words}: {statuses.count(status)}</li>'
         for status, (_, words) in STATUSES.items()
-        if status != "blocked" or status in statuses
+        if status != BLOCKED or status in statuses
     )
-    is_empty = not model.totals.commitments_called and set(statuses) <= {"idle"}
-    css_class = "partners empty" if is_empty else "partners"
-    return f"""<div class="{css_class}"><div class="title-row"><h3>{_subject(in_breach, responses)}</h3>
-        <ul class="key">{legend}</ul></div><p class="reasons">{main_reasons(model, choices)}</p>
+    css_class = "partners" if asked or model.totals.commitments_called else "partners empty"
+    return f"""<div class="{css_class}"><div class="title-row"><h3>{subject}</h3>
+        <ul class="key">{legend}</ul></div><p class="reasons">{main_reasons(asked, responses)}</p>
         <small>{TILE_KEY}</small><ul class="states">{tiles}</ul></div>"""
 
 
-def main_reasons(model: CeasefireModel, choices: Sequence[Activity]) -> str:
-    """Return a sentence with the most common reason for each option among some choices of the partners."""
-    if not choices:
+def main_reasons(tiles: Mapping[str, Tile], responses: Mapping[int, TierResponse]) -> str:
+    """Return a sentence with the most common reason for each option on the tiles, and one on each blocked tier."""
+    if not tiles:
         return "No partner is being asked to respond."
-    logged = {}
-    for event in (record(row) for row in recent_rows(model) if row.event == Event.OPTION_CHOSEN):
-        is_about_war = event["case"] is None
-        logged[event["actor"], event["tier"], None if is_about_war else event["sector"]] = event
-    clauses = []
+    clauses, sentences = [], []
     for option, verb in VERBS.items():
-        events = (logged[each.who, each.tier, each.sector] for each in choices if each.option == option)
+        events = (
+            call.choices[state] for state, (status, _, call) in tiles.items() if call and status == option
+        )
         counts = Counter(reason for event in events for reason in reason_phrases(event))
         for reason, count in counts.most_common(1):
             clauses.append(f"<b>{verb}</b> because {reason} ({counted(count, 'state')})")
-    if not clauses:
-        return "No particular reason is recorded for these choices."
-    return f"Most often, a state {listed(clauses)}."
+    if clauses:
+        sentences.append(f"Most often, a state {listed(clauses)}.")
+    for number, response in responses.items():
+        if response.latest.having(BLOCKED):
+            sentences.append(f"At tier {number}, {blockage(response.latest)}.")
+    return " ".join(sentences) or "No particular reason is recorded for these choices."
 
 
 def response_text(activity: Activity, now: float) -> str:

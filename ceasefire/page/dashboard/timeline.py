@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from html import escape
 from typing import NamedTuple
 
 from analysis.one_run.history import EXPANDED_ATTACK, INCURSION
-from ceasefire.page.dashboard.model import renunciation
+from ceasefire.page.dashboard.model import CALLS, renunciation
 from environment.engine.compiled_scenario import RUSSIA, SIDES
 from environment.events.endings import COLLAPSE, DIRECT_WAR, SURVIVED
-from environment.log import Event, Row
+from environment.log import Event, Row, record
 from environment.model import CeasefireModel
+from environment.narration.responses import Responses
 from environment.rules.draws import DAY
 from environment.support.formatting import counted, format_percent
 
@@ -45,7 +45,7 @@ class Attack(NamedTuple):
 
 
 class Response(NamedTuple):
-    """One call on the partners: how many states were asked, and how many chose to respond."""
+    """One call on the partners: how many states were asked, and how many respond. Blocked ones do not."""
 
     day: float
     asked: int
@@ -102,6 +102,7 @@ def run_to_timeline(model: CeasefireModel) -> Timeline:
     else:
         timeline = Timeline(horizon, model.now / DAY, _ending_phrase(model), is_war=model.ending != SURVIVED)
     _read_log(timeline, model.live.log)
+    timeline.responses = _responses(model)
     return timeline
 
 
@@ -117,15 +118,12 @@ def _ending_phrase(model: CeasefireModel) -> str:
 
 
 def _read_log(timeline: Timeline, log: Iterable[Row]) -> None:
-    """Add a log's violations, responses and changes. Choices about the war come after the ending, and are left out."""
+    """Add a log's violations and changes."""
     places: dict[int, int] = {}  # of each sector's latest violation in the list of attacks
-    choices: dict[tuple[int, int, int], list[bool]] = defaultdict(list)  # by time, case and tier
-    begins, escalates, chosen = Event.VIOLATION_BEGINS, Event.VIOLATION_ESCALATES, Event.OPTION_CHOSEN
+    begins, escalates = Event.VIOLATION_BEGINS, Event.VIOLATION_ESCALATES
     changes = Event.RELIABILITY_CHANGES, Event.STANCE_FIXED
     for row in log:
-        if row.event == chosen and row.case >= 0:
-            choices[row.time, row.case, row.tier].append(row.x > 0)
-        elif row.event == begins and row.actor == RUSSIA:
+        if row.event == begins and row.actor == RUSSIA:
             places[row.sector] = len(timeline.attacks)
             timeline.attacks.append(Attack(row.time, row.sector, row.level, row.time / DAY))
         elif row.event == escalates and row.actor == RUSSIA:
@@ -133,7 +131,18 @@ def _read_log(timeline: Timeline, log: Iterable[Row]) -> None:
             timeline.attacks[place] = timeline.attacks[place]._replace(level=row.level, day=row.time / DAY)
         elif row.event in changes:
             timeline.changes.append(row)
-    timeline.responses = [Response(key[0] / DAY, len(each), sum(each)) for key, each in choices.items()]
+
+
+def _responses(model: CeasefireModel) -> list[Response]:
+    """Return the calls on the partners. Those about the war come after the ending, and are left out."""
+    read = Event.CASE_OPENED, Event.OPTION_CHOSEN, Event.STATE_WITHDRAWS, *CALLS
+    rows = (row for row in model.live.log if row.event in read)
+    cases = Responses(map(record, rows), model.world).by_case.values()
+    calls = (call.without(*call.sent) for tiers in cases for tier in tiers.values() for call in tier.calls)
+    found = (
+        Response(call.t / 24, len(call.choices.keys() - call.sent), len(call.responding)) for call in calls
+    )
+    return sorted(response for response in found if response.asked)
 
 
 def draw_timeline(

@@ -13,15 +13,9 @@ from html import escape
 from pathlib import Path
 from typing import Any
 
+from analysis.one_run.account import at
 from environment.data import tables
 
-PLACES = {
-    "Kherson and lower Dnipro": "at Kherson",
-    "Sloviansk and Siversk": "at Sloviansk",
-    "Vovchansk and Kharkiv border": "on the Kharkiv border",
-    "Sumy border": "on the Sumy border",
-}
-"""Short phrases for the sectors whose names do not fit after "at"."""
 LABEL_POSITIONS = (
     (745, 590), (868, 528), (920, 492), (960, 456), (1000, 420), (1030, 386), (1035, 352), (1005, 318), (880, 278),
     (820, 200),
@@ -37,11 +31,6 @@ CREDIT = (
 DESCRIPTION = (
     f"Map of Ukraine, including Crimea, with a schematic cease-fire line. Occupied area approximate, {YEAR}."
 )
-
-
-def at(sector: str) -> str:
-    """Return a sector's name as a phrase of place, such as "at Kherson"."""
-    return PLACES.get(sector, f"at {sector}")
 
 
 def label(sector: str) -> str:

@@ -3,11 +3,20 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from itertools import zip_longest
-from typing import Any, NamedTuple
+from itertools import groupby
+from typing import Any
 
+from analysis.one_run.account import (
+    UNITED_STATES,
+    VERBS,
+    at,
+    cause_of_ending,
+    self_defence,
+    strength,
+    turnout,
+)
 from analysis.one_run.history import (
     DEEP_STRIKES,
     EXPANDED_ATTACK,
@@ -17,17 +26,13 @@ from analysis.one_run.history import (
     OPPONENT,
     WRONG_PARTY,
     CaseHistory,
-    Event,
     History,
-    TierResponse,
     Violation,
 )
 from analysis.wording.phrases import capital
-from ceasefire.page.replay.choices import UNITED_STATES, calls_of
-from ceasefire.page.replay.map import at
 from ceasefire.page.replay.rows import breach_rows
-from environment.frameworks.framework import Tier
-from environment.frameworks.triggers import AT_LEAST, MILDEST
+from environment.engine.compiled_scenario import World
+from environment.narration.responses import BLOCKED, UKRAINE, Call, Event
 from environment.narration.sentences import DESCRIPTIONS
 
 LEVELS = LEVEL_PHRASES
@@ -43,25 +48,17 @@ ENDINGS = {
         "The cease-fire is still in force when the simulation ends, after {days:.0f} days.",
         "it lasts",
     ),
-    "collapse": ("The cease-fire collapses: a major attack was not halted in time.", "collapse"),
+    "collapse": ("The cease-fire collapses.", "collapse"),
     "abrogation": ("{side} renounces the cease-fire.", "renounced"),
     "direct_war": ("The cease-fire ends in direct war.", "direct war"),
 }
-GRAVE, SHOWN, MOST = 7.0, 5.0, 12
-"""Minimum weights of a severe event and of one mentioned beside it, and the maximum number of timeline marks."""
+GRAVE, ENDING, MOST = 7.0, 11.0, 12
+"""The minimum weight of a severe event, the weight of the ending, and the maximum number of timeline marks."""
 
 
 def where(violation: Violation) -> str:
     """Return " at <sector>" for a violation, or an empty string for deep strikes, which land far from the line."""
     return "" if violation.level == DEEP_STRIKES else f" {at(violation.sector)}"
-
-
-def self_defence_sentence(event: Event) -> str:
-    """Return a sentence that says whether Ukraine's forces counter a major attack, given its ``self_defence`` event."""
-    forces = f"Ukraine's forces {at(event['sector'])}"
-    if event["acts"] == "yes":
-        return f"{forces} counter the attack at once, in self-defence."
-    return f"{forces} are not ready to counter the attack."
 
 
 @dataclass
@@ -76,21 +73,13 @@ class Moment:
 
 
 class Playback(History):
-    """The history of a cease-fire, with a caption for each notable event.
+    """The history of a cease-fire, with a caption for each notable event. It takes the arguments of `History`."""
 
-    Parameters
-    ----------
-    events
-        The event log, or its beginning.
-    """
-
-    def __init__(self, events: Iterable[Event]) -> None:
+    def __init__(self, events: Iterable[Event], world: World) -> None:
         self.moments: list[Moment] = []
         self.strikes: list[dict[str, Any]] = []
-        self.numbered_cases: dict[int, CaseHistory] = {}
-        self._renouncer = "One side"
         self.note(0, 6, "The cease-fire takes effect.", "cease-fire")
-        super().__init__(events)
+        super().__init__(events, world)
         for case in self.cases:
             self._note_response(case)
 
@@ -101,7 +90,7 @@ class Playback(History):
             note(event, subject)
         return subject
 
-    def as_json(self, tiers: Sequence[Tier]) -> dict[str, Any]:
+    def as_json(self) -> dict[str, Any]:
         """Return the violations (``spells``), breaches, deep strikes and captions (``moments``) as data for JSON."""
         moments = merge_moments(self.moments)
         marked = select_moments(moments)
@@ -116,7 +105,7 @@ class Playback(History):
                 }
                 for violation in self.violations
             ],
-            "breaches": list(breaches_of(self, tiers)),
+            "breaches": list(breaches_of(self)),
             "strikes": self.strikes,
             "moments": [{**vars(each), "t": round(each.t, 2), "key": each in marked} for each in moments],
         }
@@ -170,17 +159,12 @@ class Playback(History):
     _halted = _violation_ends
 
     def _self_defence(self, e: Event, _: None) -> None:
-        self.note(e["t"], GRAVE, self_defence_sentence(e), side="Ukraine")
+        self.note(e["t"], GRAVE, self_defence(self.under_way["Russia", e["sector"]]), side="Ukraine")
 
     def _strike(self, e: Event, _: None) -> None:
         self.strikes.append({"t": round(e["t"], 2), "target": e["target"]})
         text = f"A Russian strike puts {e['target']} out of action for {e['outage_hours']:.0f} hours."
         self.note(e["t"], 3, text, "", "Russia")
-
-    def _exchange(self, e: Event, _: CaseHistory | None) -> None:
-        if e["war"] == "yes":
-            text = "Responding forces and Russian forces fire at each other. It becomes a direct war."
-            self.note(e["t"], 10, text, "direct war")
 
     def _inconclusive(self, e: Event, _: None) -> None:
         if self._attacks():
@@ -197,7 +181,6 @@ class Playback(History):
             self.note(e["t"], 4, f"An inquiry finds that Ukraine broke the cease-fire {at(e['sector'])}.")
 
     def _case_opened(self, e: Event, case: CaseHistory) -> None:
-        self.numbered_cases[e["case"]] = case
         side, place = case.accused, at(case.sector)
         if case.basis == FALSE_REPORT:
             text = f"An inquiry blames {side} for a breach {place} that did not take place."
@@ -227,28 +210,48 @@ class Playback(History):
         self.note(e["t"], 6, f"{capital(text)}.", label)
 
     def _note_response(self, case: CaseHistory) -> None:
-        weight = 8 if _is_severe(case) else 2
+        """Add a caption for each call in a case, and for the arrival of the partners' required strength."""
         for number, tier in case.tiers.items():
-            if list(tier.answers) == ["Ukraine"]:
-                if not tier.honoured:
-                    self.note(tier.opened, weight - 1, "Ukraine does not take the agreed local action.")
-                continue
-            for call in calls_of(tier):
-                option = call.options.get(UNITED_STATES)
-                label = US_LABELS[option] if option else "partners asked"
-                self.note(call.t, weight + bool(option), call.headline(number), label)
-            if tier.delivered < math.inf:
+            weight = 2
+            for call in tier.calls:
+                weight = 8 if _is_severe(case) or call.level >= INCURSION else 2
+                called = f"Tier {number} is called {'again ' if call.repeated else ''}{at(case.sector)}"
+                if call.is_local:
+                    does = "prepares" if call.answers.get(UKRAINE) else "does not take"
+                    self.note(call.t, weight - 1, f"{called}: Ukraine {does} the agreed local action.")
+                    continue
+                label = US_LABELS.get(call.statuses.get(UNITED_STATES, ""))
                 self.note(
-                    tier.delivered, weight, "The partners' promised strength has arrived.", "response arrives"
+                    call.t, weight + bool(label), f"{called}: {_result(call)}.", label or "partners asked"
                 )
-
-    def _strategic_review(self, e: Event, _: None) -> None:
-        if e["abrogates"] == "yes":
-            self._renouncer = e["actor"]
+            if tier.delivered < math.inf and not tier.latest.is_local:
+                arrived = strength(tier.share(tier.delivered), tier.terms.required)
+                self.note(
+                    tier.delivered,
+                    weight,
+                    f"For tier {number} {at(case.sector)}, {arrived}.",
+                    "response arrives",
+                )
 
     def _ending(self, e: Event, _: None) -> None:
         text, label = ENDINGS[e["ending"]]
-        self.note(e["t"], 11, text.format(days=e["t"] / 24, side=self._renouncer), label)
+        sentences = [text.format(days=e["t"] / 24, side=self.renouncer)]
+        if not self.renouncer:
+            sentences.append(cause_of_ending(self))
+        sentences += [
+            f"Tier {number} is called in the war: {_result(call)}."
+            for number, tier in self.responses.to_war.items()
+            for call in tier.calls
+        ]
+        self.note(e["t"], ENDING, " ".join(filter(None, sentences)), label)
+
+
+def _result(call: Call) -> str:
+    """Return a clause on the result of a call that names what the United States does, if others respond too."""
+    status = call.statuses.get(UNITED_STATES, BLOCKED)
+    if status == BLOCKED or not call.without(UNITED_STATES).responding:
+        return turnout(call)
+    return f"the {UNITED_STATES} {VERBS[status]}; in all, {turnout(call)}"
 
 
 def _is_severe(case: CaseHistory) -> bool:
@@ -261,141 +264,41 @@ def _hour(t: float) -> float | None:
     return round(t, 2) if t < math.inf else None
 
 
-def breaches_of(history: Playback, tiers: Sequence[Tier], since: float = 0.0) -> Iterable[dict[str, Any]]:
-    """Yield each breach that is open at hour `since` or later, with its tiers' statuses and each party's row."""
-    cases = {id(case.cause): case for case in history.cases if case.cause}
+def breaches_of(history: History) -> Iterator[dict[str, Any]]:
+    """Yield each case, and each Russian violation above harassing fire that has opened none, with each party's row."""
+    opened = {case.cause: case for case in history.cases}
     breaches: list[tuple[Violation | None, CaseHistory | None]] = [
-        (violation, cases.get(id(violation)))
+        (violation, opened.get(violation))
         for violation in history.violations
-        if id(violation) in cases or (violation.side == "Russia" and violation.level > 1)
+        if violation in opened or (violation.side == "Russia" and violation.level > 1)
     ]
     breaches += [(None, case) for case in history.cases if case.cause is None]
-    numbers = {case: number for number, case in history.numbered_cases.items()}
     for violation, case in breaches:
         subject = violation or case
         assert subject is not None
         start = case.breach if case else violation.start if violation else 0.0
         ends = [violation.end if violation else 0.0, case.closed if case else 0.0]
-        if max(ends) < since:
-            continue
+        covering = violation.case if violation else case
         yield {
             "sector": subject.sector,
-            "level": violation.level if violation else None,
-            "case": numbers[case] if case else None,
             "from": round(start, 2),
             "to": _hour(max(ends)),
             "ceased": _hour(ends[0] or start),
-            "rows": breach_rows(history, subject, history.numbered_cases, start, max(ends)),
-            "weight": 10 * (violation.level if violation else 1) + (0 if case is None else 5),
-            "tiers": [
-                {"states": _states(start, violation, case, number, tier), **_turnout(case, number)}
-                for number, tier in enumerate(tiers, 1)
-            ],
+            "rows": breach_rows(history, subject, start, max(ends)),
+            "weight": 10 * (violation.level if violation else 1) + (5 if covering else 0),
+            "responding": sum(bool(tier.latest.responding) for tier in covering.tiers.values())
+            if covering
+            else 0,
         }
 
 
-def _turnout(case: CaseHistory | None, number: int) -> dict[str, Any]:
-    """Return when a tier was called, how many states it asked, which responded, and the hours of their arrivals.
-
-    The result is empty unless several states were asked.
-    """
-    tier = case.tiers.get(number) if case else None
-    if tier is None or len(tier.answers) < 2:
-        return {}
-    arrived = [round(t, 1) for t in tier.arrivals]
-    return {"at": tier.opened, "called": len(tier.answers), "came": tier.honoured, "arrived": arrived}
-
-
-def idle(tier: Tier) -> str:
-    """Return a sentence on when a tier is called, to be shown while no breach is open."""
-    sentence = tier.trigger_type.waiting.format(opens=f"{tier.opens_hours.value:g} hours")
-    return f"{sentence} {_only_for(tier)}" if tier.is_selective else sentence
-
-
-def _only_for(tier: Tier) -> str:
-    return f"Only for {AT_LEAST[tier.responds_from]}."
-
-
-class State(NamedTuple):
-    """A tier's status from an hour on. The browser fills ``{hours}`` in its text with the time left."""
-
-    start: float
-    css_class: str
-    text: str
-    counts_down_to: float | None
-
-
-def _states(
-    start: float, violation: Violation | None, case: CaseHistory | None, number: int, tier: Tier
-) -> list[list[Any]]:
-    """Return the successive statuses of one tier during a breach, in order of time."""
-    opens, due = start + tier.opens_hours.value, start + tier.deadline_hours.value
-    response = case.tiers.get(number) if case else None
-    steps = violation.steps if violation else []
-    large = next((t for t, level in steps if level >= tier.responds_from), math.inf)
-    states: list[State] = []
-    if tier.responds_from > MILDEST and large > opens:
-        states.append(State(start, "", _only_for(tier), None))
-        opens = large
-    elif opens > start:
-        text = "Can be called in {hours} hours if the fighting goes on and the breach is verified."
-        states.append(State(start, "", text, opens))
-    if opens < math.inf:
-        states.append(State(opens, "waits", "Waits for verification. {hours} hours left.", due))
-        states.append(
-            State(
-                max(due, opens),
-                "failed",
-                "The breach is not verified yet, and the deadline has passed.",
-                None,
-            )
-        )
-    limit = response.opened if response else case.opened if case else math.inf
-    states = [state for state in states if state.start < limit]
-    if response is not None:
-        states += sorted(_states_once_called(response, due), key=lambda state: state.start)
-    elif case is not None:
-        states.append(State(case.opened, "", "Not called so far.", None))
-    return [[round(t, 2), state, text, until and round(until, 2)] for t, state, text, until in states]
-
-
-def _states_once_called(tier: TierResponse, due: float) -> Iterable[State]:
-    """Yield the statuses of a tier from the hour at which it is called."""
-    late = " Called late, because verification took too long." if tier.late else ""
-    if list(tier.answers) == ["Ukraine"]:
-        if not tier.honoured:
-            yield State(tier.opened, "failed", f"Ukraine does not take the agreed local action.{late}", None)
-            return
-        yield State(tier.opened, "waits", f"Ukraine prepares to act.{late}", None)
-        delivered = "The warning is given and Ukraine acts."
-    else:
-        calls = calls_of(tier)
-        for call, following in zip_longest(calls, calls[1:]):
-            text = call.summary()
-            yield State(call.t, "waits" if call.responding else "failed", text + late, None)
-            if call.responding and call.t <= tier.missed < min(
-                tier.delivered, following.t if following else math.inf
-            ):
-                yield State(tier.missed, "failed", f"{text} Too few arrive by the deadline.{late}", None)
-        delivered = f"{calls[-1].summary() if calls else ''} The promised strength has arrived.".lstrip()
-    if tier.delivered < math.inf:
-        yield State(tier.delivered, "waits" if tier.delivered > due else "done", delivered + late, None)
-
-
 def merge_moments(notes: Iterable[Moment]) -> list[Moment]:
-    """Return the captions in order of time, with simultaneous ones merged into their most important sentences."""
-    groups: list[list[Moment]] = []
-    for note in sorted(notes, key=lambda each: each.t):
-        if groups and round(note.t, 2) == round(groups[-1][0].t, 2):
-            groups[-1].append(note)
-        else:
-            groups.append([note])
-    merged = []
-    for group in groups:
+    """Return the captions in order of time. Simultaneous ones are joined, under the label of the most important."""
+    ordered, merged = sorted(notes, key=lambda each: (each.t, each.weight == ENDING)), []
+    for _, simultaneous in groupby(ordered, key=lambda each: round(each.t, 2)):
+        group = list(simultaneous)
         first = max(group, key=lambda each: each.weight)
-        least = 10 if first.weight > 10 else SHOWN if first.weight >= GRAVE else 0
-        foremost = sorted(group, key=lambda each: -each.weight)[: 2 if first.weight >= GRAVE else 1]
-        text = " ".join(note.text for note in group if note in foremost and note.weight >= least)
+        text = " ".join(note.text for note in group)
         merged.append(Moment(group[0].t, first.weight, text, first.label, first.side))
     return merged
 

@@ -8,26 +8,20 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
+from analysis.one_run.account import UNITED_STATES, choice_of, strength, turnout
 from analysis.one_run.history import (
     FALSE_REPORT,
     LEVEL_PHRASES,
     OPPONENT,
     WRONG_PARTY,
     CaseHistory,
-    Event,
     History,
-    TierResponse,
     Violation,
 )
-from ceasefire.page.replay.choices import UNITED_STATES, Call, calls_of
-from environment.data import tables
-from environment.narration.choice_words import CHOICES, reason_phrases
-from environment.support.formatting import listed, who
+from environment.narration.responses import STATUSES, UKRAINE, Call, Event, TierResponse
 
 SOURCES = {"ordered": "", "unauthorised": " without orders", "retaliation": " in retaliation"}
 MISTAKES = {FALSE_REPORT: "The report was false.", WRONG_PARTY: "In fact the other side fired."}
-NAMED_STATES = 3
-"""Number of states named in a sentence before the others are counted."""
 
 
 class Bar(NamedTuple):
@@ -39,11 +33,12 @@ class Bar(NamedTuple):
 
 
 class Note(NamedTuple):
-    """A sentence on what happens at an hour, with any lines of detail."""
+    """A sentence on what happens at an hour, with any lines of detail. A call stays in view when others follow."""
 
     hour: float
     text: str
     details: list[str]
+    is_call: bool
 
 
 @dataclass
@@ -67,19 +62,15 @@ class Row:
         if start < end:
             self.bars.append(Bar(round(start, 2), round(end, 2) if end < math.inf else None, in_effect))
 
-    def note(self, hour: float, text: str, details: Iterable[str] = ()) -> None:
+    def note(self, hour: float, text: str, details: Iterable[str] = (), is_call: bool = False) -> None:
         """Add a sentence in order of time, unless its hour is infinite because the event never happened."""
         if hour < math.inf:
-            self.notes.append(Note(round(hour, 2), text, list(details)))
+            self.notes.append(Note(round(hour, 2), text, list(details), is_call))
             self.notes.sort(key=lambda note: note.hour)
 
 
 def breach_rows(
-    history: History,
-    subject: Violation | CaseHistory,
-    cases: dict[int, CaseHistory],
-    start: float,
-    end: float,
+    history: History, subject: Violation | CaseHistory, start: float, end: float
 ) -> list[dict[str, Any]]:
     """Return the rows for the accused side, verification, the other side, the coalition and the United States.
 
@@ -89,22 +80,21 @@ def breach_rows(
         The whole cease-fire.
     subject : Violation or CaseHistory
         The violation, or a case that no violation by the accused has caused.
-    cases : dict
-        All cases of the cease-fire, by number.
     start, end : float
         The hours that the rows cover.
     """
     side = subject.side if isinstance(subject, Violation) else subject.accused
+    cases = history.numbered_cases
     first = bisect_left(history.events, start, key=lambda event: event["t"])
     period = history.events[first : bisect_right(history.events, end, key=lambda event: event["t"])]
     local = [event for event in period if event["sector"] == subject.sector]
     joined = {event["case"] for event in local}
-    related = {
-        number: case
+    related = [
+        case
         for number, case in cases.items()
         if case.accused == side
         and (number in joined or (case.sector == subject.sector and case.opened <= start < case.closed))
-    }
+    ]
     sides = {
         "Russia": Row("Russia", "ru", "No action here."),
         "Ukraine": Row("Ukraine", "ua", "No action here."),
@@ -116,14 +106,11 @@ def breach_rows(
     for event in local:
         if event["event"] == "self_defence":
             _add_self_defence(sides["Ukraine"], event, local)
-    for number, case in related.items():
-        for k, tier in case.tiers.items():
-            events = (each for each in history.events if each["case"] == number and each["tier"] == k)
-            arrivals = [(each["actor"], each["t"]) for each in events if each["event"] == "response_arrived"]
-            first_arrivals = dict(reversed(arrivals))
-            _add_local_action(sides["Ukraine"], tier, first_arrivals.get("Ukraine", math.inf), case.closed)
-            _add_united_states(usa, tier, first_arrivals.get(UNITED_STATES, math.inf), case.closed)
-            _add_coalition(coalition, tier, k, case.closed)
+    for case in related:
+        for number, tier in case.tiers.items():
+            _add_local_action(sides["Ukraine"], tier, number, case.closed)
+            _add_united_states(usa, tier, number, case.closed)
+            _add_coalition(coalition, tier, number, case.closed)
     return [
         vars(row) for row in (sides[side], _verification(local, cases), sides[OPPONENT[side]], coalition, usa)
     ]
@@ -184,42 +171,55 @@ def _add_build_up(row: Row, decided: float, arrived: float, closed: float, text:
     row.note(arrived, text)
 
 
-def _add_local_action(row: Row, tier: TierResponse, arrived: float, closed: float) -> None:
-    if tier.answers.get("Ukraine"):
-        row.note(tier.opened, "Prepares its agreed response.")
-        _add_build_up(row, tier.opened, arrived, closed, "Its agreed response is in place.")
-    elif "Ukraine" in tier.answers:
-        row.note(tier.opened, "Does not take the agreed action.")
+def _arrival(tier: TierResponse, state: str) -> float:
+    return tier.arrivals[state].t if state in tier.arrivals else math.inf
 
 
-def _add_united_states(row: Row, tier: TierResponse, arrived: float, closed: float) -> None:
-    choices = [event for event in tier.choices if event["actor"] == UNITED_STATES]
-    for event in choices:
-        reasons = f" because {listed(reason_phrases(event))}" if event["reasons"] else ""
-        row.note(event["t"], f"{CHOICES[event['option']].capitalize()}{reasons}.")
-    if agreed := [event["t"] for event in choices if event["option"] != "decline"]:
-        _add_build_up(row, agreed[0], arrived, closed, "Its response is in place.")
+def _asked(call: Call, number: int) -> str:
+    return f"Tier {number} is called again" if call.repeated else f"Tier {number} is called"
+
+
+def _add_local_action(row: Row, tier: TierResponse, number: int, closed: float) -> None:
+    if UKRAINE not in tier.terms.weights:
+        return
+    if tier.latest.is_blocked(UKRAINE):
+        row.note(tier.opened, f"Tier {number} is called: it is blocked.", is_call=True)
+    elif tier.answers.get(UKRAINE):
+        row.note(tier.opened, f"Tier {number} is called: it prepares its agreed response.", is_call=True)
+        _add_build_up(row, tier.opened, _arrival(tier, UKRAINE), closed, "Its agreed response is in place.")
+    else:
+        row.note(tier.opened, f"Tier {number} is called: it does not take the agreed action.", is_call=True)
+
+
+def _add_united_states(row: Row, tier: TierResponse, number: int, closed: float) -> None:
+    calls = [call for call in tier.calls if UNITED_STATES in call.statuses and UNITED_STATES not in call.sent]
+    for call in calls:
+        row.note(call.t, f"{_asked(call, number)}: it {choice_of(call, UNITED_STATES)}.", is_call=True)
+    if agreed := [call.t for call in calls if UNITED_STATES in call.responding]:
+        arrived = _arrival(tier, UNITED_STATES)
+        _add_build_up(row, agreed[0], arrived, closed, f"Its response at tier {number} is in place.")
 
 
 def _add_coalition(row: Row, tier: TierResponse, number: int, closed: float) -> None:
-    calls = [
-        Call(call.t, others, call.repeated)
-        for call in calls_of(tier)
-        if (others := {state: event for state, event in call.choices.items() if state != UNITED_STATES})
-    ]
-    if agreed := [call.t for call in calls if call.responding]:
-        row.note(tier.missed, f"Tier {number} lacks the required strength at its deadline.")
-    for call in calls:
-        row.note(call.t, call.asked(number, _roll_call(call)), call.groups())
+    agreed = []
+    for call in tier.calls:
+        others = call.without(UNITED_STATES)
+        if others.statuses:
+            result = turnout(others if call.responding else call)
+            row.note(call.t, f"{_asked(call, number)}: {result}.", _groups(others), is_call=True)
+        if others.responding:
+            agreed.append(call.t)
     if agreed:
-        _add_build_up(row, agreed[0], tier.delivered, closed, f"Tier {number} reaches the required strength.")
+        missed, delivered = (
+            strength(tier.share(t), tier.terms.required) for t in (tier.missed, tier.delivered)
+        )
+        row.note(tier.missed, f"Tier {number} misses its deadline: {missed}.")
+        _add_build_up(row, agreed[0], tier.delivered, closed, f"At tier {number}, {delivered}.")
 
 
-def _roll_call(call: Call) -> str:
-    """Return a clause that counts the responding states and names the strongest of those with combat forces."""
-    ranked, options = sorted(tables.states(), key=lambda state: -state.weight), call.options
-    names = [who(state.name) for state in ranked if options.get(state.name) == "force"]
-    if len(names) > NAMED_STATES + 1:
-        names[NAMED_STATES:] = [f"{len(names) - NAMED_STATES} others"]
-    force = f" ({listed(names) if names else 'none'} with combat forces)" if call.responding else ""
-    return f"{call.responding} of {len(options)} states respond{force}"
+def _groups(call: Call) -> list[str]:
+    """Return a sentence for each group of states with the same status and reasons, the strongest status first."""
+    groups: dict[str, list[str]] = {}
+    for state in (state for status in STATUSES for state in call.having(status)):
+        groups.setdefault(choice_of(call, state), []).append(state)
+    return [f"{', '.join(states)}: {choice}." for choice, states in groups.items()]

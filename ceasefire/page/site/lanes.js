@@ -13,7 +13,7 @@ export function dayAndTime(hour) {
 
 /**
  * Draw rows over the hours `from` to `to` into `holder`, and return a function that reveals them up to an hour.
- * Times are labelled in days if `inDays` is set. Each row shows its latest `most` sentences.
+ * Times are labelled in days if `inDays` is set. Each row shows its calls and its latest `most` sentences.
  */
 export function lanes(holder, rows, { from, to, title, inDays = false, most = Infinity }) {
   const unit = inDays ? 24 : 1;
@@ -38,8 +38,8 @@ export function lanes(holder, rows, { from, to, title, inDays = false, most = In
       elapsed.style.width = `${share(Math.min(now, row.until ?? now))}%`;
       row.bars.forEach(([start, end], k) => { bars[k].style.width = `${Math.max(0, share(Math.min(end ?? now, now)) - share(start))}%`; });
       const past = row.notes.filter(([hour]) => hour <= now).length;
-      row.notes.forEach(([hour], k) => {
-        notes[k].hidden = k >= past || k < past - most;
+      row.notes.forEach(([hour, , , isCall], k) => {
+        notes[k].hidden = k >= past || (k < past - most && !isCall);
         dots[k].hidden = k >= past || hour < from;
         if (details[k]) details[k].hidden = k >= past;
       });

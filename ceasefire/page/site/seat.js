@@ -33,9 +33,9 @@ function decisionView({ decision, briefing }, choose) {
 }
 
 /** Return a block of 100 squares for each option of a decision. */
-function optionsView({ options, days, runs, later, built_in: builtIn }, chosen, precomputed) {
+function optionsView({ options, days, runs, later, built_in: builtIn }, { option: chosen, by }, precomputed) {
   const blocks = options.map(({ option, name, lasting, margin, lines }) => {
-    const tags = [option === chosen && "Your choice", option === builtIn && "The model’s choice"].filter(Boolean);
+    const tags = [option === chosen && by === "You" && "Your choice", option === builtIn && "The model’s choice"].filter(Boolean);
     return make("div", { className: option === chosen ? "seat-chosen" : "" },
       make("h4", {}, name), paragraph(tags.join(" · "), "seat-tags"),
       make("p", {}, make("strong", {}, lasting), ` ${margin} of 100 last to day ${days}`),
@@ -51,14 +51,15 @@ function optionsView({ options, days, runs, later, built_in: builtIn }, chosen, 
 function debriefView({ ending, choices, briefing }, { estimate, retake, precomputed }) {
   const rows = make("div", { className: "seat-courses" });
   lanes(rows, ending.rows, { from: 0, to: ending.hours, inDays: true, title: "Days since the cease-fire began" })(Infinity);
-  const decisions = ending.decisions.map(({ when, title, chosen }, k) => {
+  const decisions = ending.decisions.map((decision, k) => {
+    const { when, title, by, chosen } = decision;
     const body = make("div", { ariaLive: "polite" });
-    const item = make("details", { className: "seat-decision" }, make("summary", {}, make("b", {}, `${k + 1}. ${capital(when)}. `), `${title} You chose: `, make("b", {}, chosen)),
+    const item = make("details", { className: "seat-decision" }, make("summary", {}, make("b", {}, `${k + 1}. ${capital(when)}. `), `${title} ${by} chose: `, make("b", {}, chosen)),
       body, link("Take this decision again", () => retake(choices.slice(0, k))));
     item.ontoggle = async () => {
       if (!item.open || (body.firstChild && !$(".error", body))) return;
       body.replaceChildren(paragraph("Simulating each option …", "note"));
-      const view = async (preview) => optionsView(await estimate(choices.slice(0, k), preview), choices[k], precomputed);
+      const view = async (preview) => optionsView(await estimate(choices.slice(0, k), preview), decision, precomputed);
       try {
         if (!precomputed) body.replaceChildren(...await view(true), paragraph("These are first estimates. Simulating more runs …", "note seat-refining"));
         body.replaceChildren(...await view(false));
@@ -69,13 +70,13 @@ function debriefView({ ending, choices, briefing }, { estimate, retake, precompu
     item.open = precomputed || k === 0;
     return item;
   });
-  if (!decisions.length) return [paragraph("You were never asked to decide."), paragraph(ending.delegated), rows];
+  if (!decisions.length) return [paragraph(ending.cause), paragraph("You were never asked to decide."), paragraph(ending.delegated), rows];
   return [
-    paragraph(ending.comparison), paragraph(ending.delegated), rows, make("h3", {}, "Was it your decision, or chance?"),
+    paragraph(ending.cause), paragraph(ending.comparison), paragraph(ending.delegated), rows, make("h3", {}, "Was it your decision, or chance?"),
     paragraph("One cease-fire proves little. So we return to each decision and simulate every option many times, with the model or your standing order making the later decisions."),
     ...decisions,
     paragraph(`${ending.hindsight} The estimates hold for this model and its assumptions, not for the real war.`, "note"),
-    folded("What followed your last decision", ending.news), folded("Your briefing", briefing),
+    folded("What followed the last decision", ending.news), folded("Your briefing", briefing),
   ];
 }
 
@@ -84,7 +85,7 @@ export function seat(view, { remember }) {
   const choices = () => view.choices.split(".").filter(Boolean);
   const hasCurrentModel = () => stored.models[view.v] === stored.models[VERSION];
   const isStored = () => view.seat === "usa" && view.game === FIRST_GAME && hasCurrentModel()
-    && !view.orders && (files || isUsual(assumptions(view)));
+    && !view.orders && !choices().includes("delegate") && (files || isUsual(assumptions(view)));
   /** Return the standing orders that apply up to a decision, as pairs of the decision after which each was given and the order. */
   const orders = (last = Infinity) => view.orders.split(".").filter(Boolean).map((each) => each.split("-")).filter(([after]) => !(after > last));
   const joined = (pairs) => pairs.map((pair) => pair.join("-")).join(".");

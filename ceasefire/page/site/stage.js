@@ -231,8 +231,7 @@ export function stage({ ended, moved }) {
       $("#hour").max = Math.ceil(run.end);
       grow = chart(run, go);
       poster = hour == null;
-      const responding = ({ tiers }) => tiers.filter((tier) => tier.came?.length).length;
-      const [worst] = [...run.breaches].sort((a, b) => b.weight - a.weight || responding(b) - responding(a) || a.from - b.from);
+      const [worst] = [...run.breaches].sort((a, b) => b.weight - a.weight || b.responding - a.responding || a.from - b.from);
       const late = worst && run.moments.findLast((m) => m.weight >= 7 && m.t >= worst.from && m.t <= (worst.ceased ?? run.end) && m.t < run.end);
       t = Math.min(hour ?? late?.t ?? worst?.from ?? 0, run.end);
       show();

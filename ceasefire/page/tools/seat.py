@@ -22,10 +22,12 @@ from ceasefire.game.seats import SIDES, canonical_seat, members
 from ceasefire.game.setup import versioned_setup
 from ceasefire.page.request import CeasefireRequest
 from ceasefire.page.tools.seat_screens import (
+    DELEGATE,
     Summary,
     decision_screen,
     ending_screen,
     introduction,
+    link_choices,
     option_estimates,
     summary,
 )
@@ -57,8 +59,15 @@ class Exercise(NamedTuple):
     version: int = records.VERSION
 
     def start(self, choices: Sequence[str] = (), given: Orders = ()) -> Game:
-        """Return a new game after some choices, under the standing orders `given`."""
-        return _first_game(self).replayed(choices, given)
+        """Return a new game after some choices, each an option or `DELEGATE`, under the standing orders `given`."""
+        first = choices.index(DELEGATE) if DELEGATE in choices else len(choices)
+        game = _first_game(self).replayed(choices[:first], given)
+        for choice in choices[first:]:
+            if choice == DELEGATE:
+                game.delegate()
+            else:
+                game.choose(choice)
+        return game
 
 
 def _first_game(exercise: Exercise) -> Game:
@@ -179,7 +188,7 @@ def play(data: Mapping[str, Any]) -> dict[str, Any]:
     """Return the screen after a request's choices. With ``finish``, the built-in agent makes all remaining ones."""
     exercise, choices, given = _parse(data)
     if data.get("finish"):
-        choices = _finish(exercise.start(choices, given)).choices
+        choices = link_choices(_finish(exercise.start(choices, given)))
     with _lock("screen", exercise, choices, given):
         return screen(exercise, choices, given)
 

@@ -5,11 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-import numpy as np
-
 from analysis.estimation.reported import NORMAL_95, Estimate
 from analysis.estimation.verdicts import SMALL_SHARE, Verdict, verdict_of
-from analysis.one_run.history import History
+from analysis.one_run.account import at, cause_of_ending
 from analysis.wording import phrases
 from analysis.wording.phrases import trend
 from ceasefire.game import orders, wording
@@ -17,14 +15,11 @@ from ceasefire.game.core import Game
 from ceasefire.game.debrief import COST, under_orders
 from ceasefire.game.decision import Decision
 from ceasefire.game.hidden import FIXED
-from ceasefire.game.news import LEVELS, RECENT_HOURS, when
+from ceasefire.game.news import LEVELS, RECENT_HOURS, course_of, when
 from ceasefire.game.seats import OPTIONS
-from ceasefire.page.replay.map import at
 from ceasefire.page.replay.rows import Row
 from environment.data import tables
 from environment.engine.compiled_scenario import SIDES
-from environment.log import Event, record
-from environment.log import Row as LogRow
 from environment.state import ATTACK
 from environment.support.formatting import listed
 
@@ -44,16 +39,24 @@ OPTION_NAMES = {
     "each": "Let each state decide",
 }
 COLOURS = {"russia": "ru", "ukraine": "ua"}
-STEPS = (Event.VIOLATION_BEGINS, Event.VIOLATION_ESCALATES, Event.VIOLATION_ENDS, Event.HALTED, Event.ENDING)
-"""The events from which the major attacks of a cease-fire are told."""
+DELEGATE = "delegate"
+"""The choice in a link that leaves a decision to the built-in agent."""
 
 
 class Summary(NamedTuple):
-    """The choices and outcomes of a finished game, and its timeline row without a name."""
+    """The choices and outcomes of a finished game, the cause of its ending, and its timeline row without a name."""
 
     choices: tuple[str, ...]
     outcomes: dict[str, Any]
+    cause: str
     row: dict[str, Any]
+
+
+def link_choices(game: Game) -> tuple[str, ...]:
+    """Return a game's choices as a link holds them, with `DELEGATE` for those of the built-in agent."""
+    return tuple(
+        DELEGATE if number in game.delegated else each for number, each in enumerate(game.choices, 1)
+    )
 
 
 def introduction(game: Game) -> dict[str, Any]:
@@ -63,7 +66,7 @@ def introduction(game: Game) -> dict[str, Any]:
         "version": setup.version,
         "game": f"{game.seed}-{game.replication}",
         "party": wording.seat_name(seat),
-        "choices": list(game.choices),
+        "choices": list(link_choices(game)),
         "picked": wording.PICKED if setup.crisis else "",
         "order": game.standing_orders[seat],
         "orders": [(order, wording.ORDERS[order]) for order in orders.offered(seat)],
@@ -134,7 +137,9 @@ def _known_timeline(decision: Decision, earlier: Sequence[Decision]) -> dict[str
         own.bar(start, now)
     rows = {"own": own, "monitors": Row("Verification", "mo"), "response": Row("Response", "pa")}
     for event in events:
-        rows.get(event["topic"], rows["monitors"]).note(event["hours"], event["text"])
+        is_call = event["topic"] == "call"
+        row = rows.get("response" if is_call else event["topic"], rows["monitors"])
+        row.note(event["hours"], event["text"], is_call=is_call)
     return {
         "title": f"Hours since the {'breach' if age else 'first event shown'}",
         "from": round(start if age else events[0]["hours"], 2),
@@ -147,18 +152,29 @@ def ending_screen(game: Game, built_in: Summary) -> dict[str, Any]:
     """Return the player's finished cease-fire beside the built-in agent's, and a list of the player's decisions."""
     played = summary(game)
     own, other = played.outcomes, built_in.outcomes
+    if played != built_in:
+        comparison = f"With the model’s own agent in your seat, on the same random numbers, it {wording.ending(other)}."
+    elif len(game.delegated) < len(game.choices):
+        comparison = "The model’s own agent would have made the same choices."
+    else:
+        comparison = "The model’s own agent made every choice."
     return {
         "title": f"Your cease-fire {wording.ending(own)}.",
         "kind": own["ending"],
-        "comparison": "The model’s own agent would have made the same choices."
-        if played == built_in
-        else f"With the model’s own agent in your seat, on the same random numbers, it {wording.ending(other)}.",
+        "cause": played.cause,
+        "comparison": comparison,
         "hours": 24 * max(float(each["days_survived"]) for each in (own, other)),
         "rows": [played.row | {"name": "Yours"}, built_in.row | {"name": "The model’s"}],
         "delegated": " ".join(under_orders(game.course).values()),
         "news": game.closing_news,
         "decisions": [
-            {"when": when(each.situation["hours"]), "title": _title(each), "chosen": OPTION_NAMES[choice]}
+            {
+                "when": when(each.situation["hours"]),
+                "title": _title(each),
+                "option": choice,
+                "chosen": OPTION_NAMES[choice],
+                "by": "The model" if each.number in game.delegated else "You",
+            }
             for each, choice in zip(game.earlier_decisions, game.choices, strict=True)
         ],
         "hindsight": _hindsight(game),
@@ -175,20 +191,17 @@ def _hindsight(game: Game) -> str:
 
 def summary(game: Game) -> Summary:
     """Summarise a finished game. Its timeline row shows its duration and Russia's major attacks."""
-    rows, outcomes = game.course.run.rows, game.outcomes or {}
-    steps = rows[np.isin(rows["event"], STEPS)]
-    attacked = steps["sector"][steps["level"] == ATTACK]
-    steps = steps[np.isin(steps["sector"], attacked) | (steps["event"] == Event.ENDING)]
-    history, row = History(record(LogRow._make(step)) for step in steps.tolist()), Row("", "ru")
+    run, outcomes = game.course.run, game.outcomes or {}
+    history, row = course_of(run.rows, run.scenario.world), Row("", "ru")
     for attack in history.violations:
         began, level = attack.steps[-1]
-        if level == len(LEVELS) - 1:
+        if level == ATTACK:
             end = min(attack.end, history.end)
             fate = "halted" if attack.halted else "called off" if attack.called_off else "still under way"
             row.bar(began, end)
             row.note(began, f"Major attack {at(attack.sector)}, {fate} after {end - began:.0f} hours.")
     row.note(history.end, f"The cease-fire {wording.ending(outcomes)}.")
-    return Summary(game.choices, outcomes, vars(row) | {"until": history.end})
+    return Summary(game.choices, outcomes, cause_of_ending(history), vars(row) | {"until": history.end})
 
 
 def option_estimates(decision: Mapping[str, Any], runs: int, days: Any) -> dict[str, Any]:

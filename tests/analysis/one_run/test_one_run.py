@@ -49,6 +49,12 @@ def summary_text(history):
     return " ".join(" ".join(summary_lines(history)).split())
 
 
+def requested(tier):
+    """The strength that a tier of the plan calls."""
+    world = resolve().world
+    return sum(world.weight[state] for state in world.tiers.called[0][tier - 1])
+
+
 SHELLING = (
     event(10, "violation_begins", "Russia", level=2),
     event(15, "violation_escalates", "Russia", level=5),
@@ -85,11 +91,8 @@ def test_cases_that_rest_on_an_error_are_recognised():
 
 
 def test_the_summary_counts_the_states_that_respond():
-    calls = [
-        event(30, "response_decided", name, case=1, tier=2, honoured=honoured, strength=strength, share=share)
-        for name, honoured, strength, share in (("France", "yes", 0.2, 0.0), ("Poland", "no", 0.0, 0.2))
-    ]
-    arrived = event(50, "response_arrived", "France", case=1, tier=2, strength=0.2, arrived=0.2)
+    calls = answer("France", "yes"), answer("Poland", "no")
+    arrived = arrives("France", 0.2)
     text = summary_text(simulated(*SHELLING[:3], *calls, arrived, *SHELLING[3:]))
     assert "1 of 2 coalition states responds; 20% of the strength called arrives, 30% is required." in text
 
@@ -122,8 +125,11 @@ def test_a_history_has_the_grown_and_called_off_attacks_and_the_choices_that_the
     scenario, seen = resolve("multi-tier", settings={"violator": "strongly"}), Counter()
     for k in range(12):
         found = simulate_history(scenario, 1, k)
-        tiers = [tier for case in found.cases for tier in case.tiers.values()]
-        told = Counter(f"choices_{choice['option']}" for tier in tiers for choice in tier.choices)
+        calls = [call for case in found.cases for tier in case.tiers.values() for call in tier.calls]
+        choices = [
+            choice for call in calls for state, choice in call.choices.items() if state not in call.sent
+        ]
+        told = Counter(f"choices_{choice['option']}" for choice in choices)
         told["attacks_grown"] = sum(attack.grown for attack in found.expanded_attacks())
         told["attacks_called_off"] = sum(attack.called_off for attack in found.expanded_attacks())
         assert told == Counter({name: found.outcomes[name] for name in told})
@@ -131,11 +137,11 @@ def test_a_history_has_the_grown_and_called_off_attacks_and_the_choices_that_the
     assert len(seen) == 5
 
 
-def chooses(hour, state, option, *reasons, tier=2, strength=0.0, share=0.0):
+def chooses(hour, state, option, *reasons, tier=2):
     """The two events of a partner's answer in case 1."""
     honoured, call = "no" if option == "decline" else "yes", {"case": 1, "tier": tier}
     return (
-        event(hour, "response_decided", state, honoured=honoured, strength=strength, share=share, **call),
+        event(hour, "response_decided", state, honoured=honoured, **call),
         event(hour, "option_chosen", state, option=option, reasons=list(reasons), **call),
     )
 
@@ -145,20 +151,20 @@ GROWING = (
     event(20, "case_opened", "Russia", case=1, clock=10, evidence=4),
     event(34, "revalued", "Russia", level=4, value=1.5, before=1.0),
     *chooses(34, "France", "decline", "severity"),
-    *chooses(34, "Italy", "support", "pledge", strength=1.0),
-    *chooses(34, "Spain", "decline", "severity", share=0.1),
+    *chooses(34, "Italy", "support", "pledge"),
+    *chooses(34, "Spain", "decline", "severity"),
     event(82, "violation_escalates", "Russia", level=5),
     event(82, "self_defence", "Ukraine", level=5, acts="yes"),
     event(82, "tier_called_again", case=1, tier=2),
-    *chooses(82, "France", "force", "severity", strength=1.5),
-    *chooses(82, "Spain", "decline", "war_risk", "fatigue", share=0.25),
-    *chooses(83, "United States", "support", "war_risk", tier=3, strength=4.0),
-    *chooses(83, "France", "support", "lead", tier=3, strength=1.5, share=0.4),
-    event(90, "response_arrived", "France", case=1, tier=2, strength=1.5, arrived=2.5),
+    *chooses(82, "France", "force", "severity"),
+    *chooses(82, "Spain", "decline", "war_risk", "fatigue"),
+    *chooses(83, "United States", "support", "war_risk", tier=3),
+    *chooses(83, "France", "support", "lead", tier=3),
+    event(90, "response_arrived", "France", case=1, tier=2, arrived=0.25 * requested(2)),
     event(95, "tier_delivered", case=1, tier=3),
     event(106, "revalued", "Russia", level=5, value=0.7, before=1.5),
 )
-"""An incursion that grows into a major attack. The strength called at tier 2 is 10."""
+"""An incursion that grows into a major attack."""
 
 
 def test_the_summary_describes_an_escalating_case_in_order():
@@ -221,14 +227,12 @@ OPENED = event(110, "case_opened", "Russia", case=1, clock=10)
 INQUIRY = event(105, "verification_begins", evidence=7)
 
 
-def answer(state, honoured, tier=2, strength=0.0, share=0.0):
-    return event(
-        150, "response_decided", state, case=1, tier=tier, honoured=honoured, strength=strength, share=share
-    )
+def answer(state, honoured, tier=2):
+    return event(150, "response_decided", state, case=1, tier=tier, honoured=honoured)
 
 
-def arrives(state, strength, tier=2):
-    return event(155, "response_arrived", state, case=1, tier=tier, strength=strength, arrived=strength)
+def arrives(state, share, tier=2):
+    return event(155, "response_arrived", state, case=1, tier=tier, arrived=share * requested(tier))
 
 
 def delivered(tier):
@@ -261,12 +265,12 @@ def collapsed(*events, side="Russia", framework="multi-tier"):
         ),
         (
             "at tier 3 was too weak: 32% of the strength that was asked for arrived, and 40% was needed. "
-            "This was because 1 of 2 partners declined.",
+            "This was because 1 of 2 partners declined, and those who took part brought only some of their strength.",
             [
                 OPENED,
                 delivered(2),
-                answer("United States", "yes", 3, strength=0.32),
-                answer("Spain", "no", 3, share=0.32),
+                answer("United States", "yes", 3),
+                answer("Spain", "no", 3),
                 arrives("United States", 0.32, 3),
             ],
         ),
@@ -303,9 +307,9 @@ def test_the_reason_says_where_nobody_was_bound_to_respond():
 
 
 def test_the_reason_names_a_missed_quorum():
-    answers = answer("France", "yes", 1, strength=0.2), answer("United States", "no", 1, share=0.2)
+    answers = answer("France", "yes", 1), answer("United States", "no", 1)
     found = reason(collapsed(OPENED, *answers, framework=ONE_TIER))
-    assert found.startswith("Too few agreed to act: they had 20% of the strength, and 50% was needed.")
+    assert found.startswith("Too few agreed to act: they had 21% of the strength, and 50% was needed.")
 
 
 def test_the_reason_for_a_renunciation_counts_the_calls_that_fell_short():
