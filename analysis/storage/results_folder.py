@@ -139,10 +139,6 @@ class ResultsFolder(OpenedFiles):
         """One record per scenario: ``group``, ``arm``, ``point`` (None for monitoring only) and ``digest``."""
         return [dict(group) for group in self.provenance["scenarios"]]
 
-    def has_intact(self, name: str) -> bool:
-        """Return whether the folder has a file as the sweep wrote it. Check this before reading a derived file."""
-        return name in self.entries and describe_damage(self.folder, self.entries[name]) is None
-
     def had_intact(self, name: str) -> bool:
         """Return whether the folder had a file when it was opened, and no change to it was noted."""
         return name in self.entries and name not in self.changed

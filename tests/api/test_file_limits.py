@@ -20,6 +20,7 @@ import ceasefire
 from analysis.evidence import prediction
 from analysis.evidence.event_files import read_events_file
 from analysis.wording.named_numbers import read_numbers
+from ceasefire.publishing.paper import archive
 from environment.errors import BadInput, CeasefireError
 from environment.support import file_limits
 from environment.support.file_limits import DATA, DOCUMENT, MOST_DEPTH, MOST_VALUES, SETTINGS, parse_json
@@ -90,8 +91,8 @@ def fed_pipe(file):
 
 def zipped(content, name="events.csv"):
     file = io.BytesIO()
-    with zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED) as archive:
-        archive.writestr(name, content)
+    with zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED) as packed:
+        packed.writestr(name, content)
     return file.getvalue()
 
 
@@ -166,6 +167,18 @@ def test_a_policy_that_expands_too_much_is_refused(tmp_path, monkeypatch):
     monkeypatch.setattr(file_limits, "DATA", 10**6)
     (tmp_path / "own.npz").write_bytes(zipped(bytes(10**6 + 1), "orders.npy"))
     assert "expands to at most 1 MB" in refusal(KINDS["policy"].read, tmp_path / "own.npz")
+
+
+@needs_posix
+def test_only_a_new_file_or_an_earlier_archive_can_be_a_papers_archive(tmp_path):
+    file = tmp_path / "all.zip"
+    archive.check_archive(file)
+    file.write_bytes(zipped(archive.README, "README.txt"))
+    archive.check_archive(file)
+    file.write_bytes(zipped("Somebody else's", "README.txt"))
+    assert "earlier archive" in refusal(archive.check_archive, file)
+    with fed_pipe(tmp_path / "pipe.zip") as pipe:
+        assert "earlier archive" in refusal(archive.check_archive, pipe)
 
 
 def test_compression_may_have_three_levels(tmp_path):
