@@ -426,7 +426,6 @@ def test_oversized_unreadable_and_misnamed_files_are_rejected(tmp_path):
         return refused(tmp_path / name)
 
     assert "at most 1 MB" in fault_of("b.toml", b"#" * 1_000_001).allowed  # other limits: test_toml_files.py
-    assert "at most 300,000 lines" in fault_of("e.toml", b"#\n" * 300_001).allowed
     assert "at most 1,000 characters" in fault_of("g.toml", b"binds = 0x" + b"f" * 900_000).allowed
     many = TEXT.replace('["coalition"]', str([f"S{k}" for k in range(50_000)])).encode()
     assert "at most 64 names" in fault_of("i.toml", many).allowed

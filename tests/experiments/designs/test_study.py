@@ -173,7 +173,7 @@ def test_an_unknown_study_is_refused_with_the_nearest():
     assert caught.value.nearest == "reliability"
 
 
-def test_a_file_that_is_missing_too_large_or_no_study_is_refused(tmp_path):
+def test_a_file_that_is_missing_or_no_study_is_refused(tmp_path):
     path = tmp_path / "bad.toml"
     for missing in (path, tmp_path):
         with pytest.raises(BadInput):
@@ -182,7 +182,6 @@ def test_a_file_that_is_missing_too_large_or_no_study_is_refused(tmp_path):
         b"name = ",
         b"\xff\xfe",
         b"a = 1\na = 2",
-        b"parameters.reliability = [1] " + b"#" * 1_000_000,
     ):
         path.write_bytes(data)
         with pytest.raises(BadInput, match=r"bad\.toml"):
