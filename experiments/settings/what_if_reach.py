@@ -1,14 +1,13 @@
-"""Decide what the what-if settings can affect: a baseline without partners, or whether any partner responds."""
+"""Decide which what-if settings can affect a baseline without partners."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 
-from environment.engine.what_ifs import GROUPS, SCHEDULE, STANCE
-from environment.parameters import Value
+from environment.engine.what_ifs import SCHEDULE, STANCE
 from environment.support.spellings import OWN_KEY
 from experiments.settings.what_if_keys import field_of, label_in, parse_key, schedule_key, spec_of
-from experiments.settings.what_ifs import BUILT_IN, PARTNER_RULES, is_what_if
+from experiments.settings.what_ifs import PARTNER_RULES
 
 
 def for_baseline[T](settings: Mapping[str, T]) -> dict[str, T]:
@@ -40,19 +39,3 @@ def _reaches_monitors(key: str) -> bool:
     if key.startswith(SCHEDULE):
         return field_of(key) in (STANCE, "day")
     return parse_key(key).key in ("state.USA.takes_part", "state.USA.withdrawal_day")
-
-
-def sets_reliability(values: Mapping[str, Value]) -> bool:
-    """Return whether a what-if gives any partner a reliability above 0, or a class that may ignore it."""
-    rules = [values.get(key, BUILT_IN) for key in PARTNER_RULES.values()]
-    if any(rule != BUILT_IN for rule in rules):
-        return True
-    reliabilities = (value for key, value in values.items() if _is_reliability(key))
-    return any(float(reliability) > 0 for reliability in reliabilities)
-
-
-def _is_reliability(key: str) -> bool:
-    """Return whether a key is a what-if for the reliability of one state or of a group."""
-    if not is_what_if(key):
-        return False
-    return key.endswith(".reliability") or field_of(key) in GROUPS

@@ -11,7 +11,8 @@ from agents.united_states import UnitedStates
 from ceasefire import BadInput, CeasefireError, CeasefireModel
 from ceasefire.page.request import CeasefireRequest
 from environment.log import FIRST_STATE, Event
-from experiments.settings.scenario import is_left_to_ukraine, resolve, without_partners
+from experiments.settings.scenario import resolve, without_partners
+from tests.support.absent_partners import is_left_to_ukraine
 
 CERTAIN = {"scenario": "certain", "days": 30, "fixed_parameters": True}
 """A run in which all three tiers are called."""

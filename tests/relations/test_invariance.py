@@ -12,7 +12,7 @@ from environment.outcome_names import without_derived
 from environment.parameters import schema
 from environment.rules.draws import DAY
 from experiments import compiled
-from experiments.settings.scenario import is_left_to_ukraine, resolve, without_partners
+from experiments.settings.scenario import resolve, without_partners
 from tests.relations.varied_scenarios import (
     ANNOUNCEMENTS,
     PURPOSE,
@@ -23,6 +23,7 @@ from tests.relations.varied_scenarios import (
     varied,
     without_events,
 )
+from tests.support.absent_partners import is_left_to_ukraine
 
 DEADLINES = (Event.TIER_DELIVERED, Event.WARNING_DELIVERED, Event.DEADLINE_MISSED, Event.DEADLINE_CANCELLED)
 WITHOUT_TRUST = {"reply.restraint": 0.0, "us.worth_to_ukraine": 0.0, "abrogation.grievance": 0.0}

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import itertools
 from collections.abc import Mapping
 from typing import NamedTuple
 
@@ -57,42 +56,6 @@ def subgame_perfect(game: Game | Node, favour: int | None = None) -> SubgamePerf
             i = best[0] if favour is None else _best(options, favour, best)[0]
             choices[node.known], worth[id(node)] = node.actions[i], options[i]
     return SubgamePerfectEquilibrium(worth[id(root)], choices, tuple(tied))
-
-
-def all_payoffs(game: Game | Node, limit: int = 10_000) -> tuple[tuple[float, ...], ...]:
-    """Return the distinct payoffs of all pure subgame-perfect equilibria, sorted.
-
-    Parameters
-    ----------
-    game
-        As for `subgame_perfect`.
-    limit
-        Maximum number of combinations of subgame equilibria to examine at one node.
-
-    Raises
-    ------
-    BadInput
-        If the game has imperfect information or exceeds the limit.
-    """
-    root = _perfect(game)
-    payoffs: dict[int, tuple[tuple[float, ...], ...]] = {}
-    for node in post_order(root):
-        if isinstance(node, End):
-            payoffs[id(node)] = (tuple(float(x) for x in node.payoffs),)
-            continue
-        below = [payoffs[id(branch[-1])] for branch in node.branches]
-        here: set[tuple[float, ...]] = set()
-        for number, options in enumerate(itertools.product(*below)):
-            if number >= limit:
-                raise BadInput(
-                    "equilibria", f"more than {limit} combinations", "a smaller game, or a higher limit"
-                )
-            if isinstance(node, Chance):
-                here.add(_mean([float(p) for _, p, _ in node.branches], options))
-            else:
-                here.update(options[i] for i in _best(options, node.player))
-        payoffs[id(node)] = tuple(sorted(here))
-    return payoffs[id(root)]
 
 
 def _perfect(game: Game | Node) -> Node:

@@ -1,4 +1,4 @@
-"""Nash and Stackelberg equilibria of two-player games in normal form.
+"""Nash equilibria of two-player games in normal form.
 
 A Nash equilibrium is a completely labelled pair of vertices of the two best-response polytopes (Vorob'ev, Kuhn,
 Mangasarian). All pairs are examined, so the extreme equilibria of degenerate games are found too.
@@ -11,10 +11,9 @@ import math
 from typing import NamedTuple
 
 import numpy as np
-from scipy.optimize import linprog
 
 from ceasefire.solvers.games.flat import Floats
-from environment.errors import BadInput, RunFailed
+from environment.errors import BadInput
 
 TOLERANCE = 1e-9
 MOST_BASES = 50_000
@@ -34,14 +33,6 @@ class Equilibria(NamedTuple):
 
     equilibria: tuple[Equilibrium, ...]
     degenerate: bool
-
-
-class Commitment(NamedTuple):
-    """A Stackelberg equilibrium: the leader's mixed strategy, the follower's best response and their payoffs."""
-
-    row: Floats
-    answer: int
-    payoffs: tuple[float, float]
 
 
 def equilibria(a: Floats, b: Floats) -> Equilibria:
@@ -102,37 +93,3 @@ def _vertices(matrix: Floats) -> list[tuple[Floats, frozenset[int]]]:
             key = tuple(np.round(z, 9) + 0.0)
             vertices[key] = (np.maximum(z, 0.0), frozenset(np.flatnonzero(gaps <= TOLERANCE).tolist()))
     return list(vertices.values())
-
-
-def stackelberg(a: Floats, b: Floats) -> Commitment:
-    """Return the strong Stackelberg equilibrium, by multiple linear programmes (Conitzer and Sandholm 2006).
-
-    The row player commits to a mixed strategy. The column player best-responds, breaking ties in the leader's favour.
-
-    Parameters
-    ----------
-    a, b
-        Payoffs of the leader (rows) and the follower (columns), shape (m, n).
-
-    Raises
-    ------
-    RunFailed
-        No linear programme could be solved.
-    """
-    a, b = np.atleast_2d(np.asarray(a, float)), np.atleast_2d(np.asarray(b, float))
-    m, n = a.shape
-    best: Commitment | None = None
-    for j in range(n):
-        answer = linprog(
-            -a[:, j],
-            A_ub=(b - b[:, [j]]).T,
-            b_ub=np.zeros(n),
-            A_eq=np.ones((1, m)),
-            b_eq=[1.0],
-            method="highs",
-        )
-        if answer.success and (best is None or -answer.fun > best.payoffs[0] + TOLERANCE):
-            best = Commitment(answer.x, j, (-float(answer.fun), float(answer.x @ b[:, j])))
-    if best is None:
-        raise RunFailed("no Stackelberg equilibrium was found: all linear programmes failed")
-    return best

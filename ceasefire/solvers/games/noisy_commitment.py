@@ -13,7 +13,6 @@ import numpy as np
 
 from ceasefire.solvers.games.bimatrix import Equilibrium, equilibria
 from ceasefire.solvers.games.flat import Floats
-from ceasefire.solvers.games.tree import Game, Node, end, move, nature
 from environment.errors import BadInput
 
 
@@ -66,19 +65,3 @@ def equilibria_observed(a: Floats, b: Floats, noise: float) -> tuple[Equilibrium
     """Return all extreme equilibria when the follower's signal of the leader's plan is noisy but informative."""
     seen = observed(a, b, noise)
     return equilibria(seen.leader, seen.follower).equilibria
-
-
-def observed_tree(a: Floats, b: Floats, noise: float, title: str = "A plan seen through noise") -> Game:
-    """Return the extensive form of the noisy-commitment game: the leader's plan, the signal, then the response."""
-    m, n = np.shape(a)
-    signals = confusion(m, noise)
-
-    def answer(plan: int, signal: int) -> Node:
-        leaves = {f"action {k + 1}": end(float(a[plan][k]), float(b[plan][k])) for k in range(n)}
-        return move(1, f"signal {signal + 1}", leaves)
-
-    plans: dict[str, Node] = {}
-    for i in range(m):
-        seen = {f"signal {j + 1}": (float(signals[i, j]), answer(i, j)) for j in range(m)}
-        plans[f"plan {i + 1}"] = nature(f"signal of plan {i + 1}", seen)
-    return Game(title, ("Leader", "Follower"), move(0, "plan", plans))

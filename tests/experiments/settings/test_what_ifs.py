@@ -26,15 +26,10 @@ from experiments import compiled
 from experiments.designs.design import build_design
 from experiments.designs.study import parse_study
 from experiments.settings.reduced import reduced
-from experiments.settings.scenario import (
-    explain,
-    is_left_to_ukraine,
-    resolve,
-    without_partners,
-    without_response,
-)
+from experiments.settings.scenario import explain, resolve, without_partners, without_response
 from experiments.talks.setting import resolve_talks
 from experiments.uncertainty.parameter_sets import replication_scenario
+from tests.support.absent_partners import is_left_to_ukraine
 
 DAY = 20
 BUSY = {"violator": "strongly", "reliability": 0.7, "opportunities.russia_per_day": 0.15, "scenario.days": 40}

@@ -14,7 +14,7 @@ import pytest
 from agents.reasoning.reliability import tier_probabilities
 from ceasefire.solvers.games.backward import subgame_perfect
 from ceasefire.solvers.games.ceasefire_game import BREAK, COALITION, HONOUR, VIOLATOR, ceasefire_game
-from ceasefire.solvers.games.ceasefire_parameters import Stakes, case_parameters, shipped_stakes, stakes_with
+from ceasefire.solvers.games.ceasefire_parameters import Stakes, case_parameters, shipped_stakes
 from ceasefire.solvers.games.ceasefire_solution import (
     credible_from,
     honouring,
@@ -33,6 +33,7 @@ from environment.rules.incidents import opportunity_value
 from experiments.compose import compose
 from experiments.settings.reduced import ALL_FIGHT, EARLIER_RULE
 from experiments.settings.scenario import Scenario, resolve
+from tests.solvers.games.game_references import stakes_with
 from tests.support.scripted_runs import ONE_TIER
 
 FRAMEWORKS = ("multi-tier", "ad-hoc", "collective-defence", "forward-tripwire", "observe-only")

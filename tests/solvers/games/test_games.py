@@ -8,13 +8,13 @@ from fractions import Fraction
 import numpy as np
 import pytest
 
-from ceasefire.solvers.games.backward import all_payoffs, subgame_perfect
-from ceasefire.solvers.games.bimatrix import equilibria, stackelberg
+from ceasefire.solvers.games.backward import subgame_perfect
+from ceasefire.solvers.games.bimatrix import equilibria
 from ceasefire.solvers.games.commitment import answered, best_announced
 from ceasefire.solvers.games.flat import Flat, Floats, flatten
 from ceasefire.solvers.games.gambit import efg, exact
 from ceasefire.solvers.games.logit import logit_equilibrium, logit_limit
-from ceasefire.solvers.games.noisy_commitment import confusion, observed, observed_tree
+from ceasefire.solvers.games.noisy_commitment import confusion, observed
 from ceasefire.solvers.games.profiles import (
     action_values,
     best_response,
@@ -28,6 +28,7 @@ from ceasefire.solvers.games.tree import Chance, Game, Node, end, move, nature
 from environment.errors import BadInput
 from tests.solvers.games import game_trees as trees
 from tests.solvers.games.game_normal_form import normal_form
+from tests.solvers.games.game_references import all_payoffs, observed_tree, stackelberg
 from tests.solvers.games.game_zero_sum import zero_sum
 
 LEADER, FOLLOWER = np.array([[5.0, 3.0], [6.0, 4.0]]), np.array([[2.0, 1.0], [3.0, 4.0]])

@@ -19,12 +19,12 @@ from ceasefire.solvers.games.ceasefire_parameters import case_parameters
 from ceasefire.solvers.games.flat import Flat, Floats, flatten
 from ceasefire.solvers.games.gambit import efg
 from ceasefire.solvers.games.logit import logit_equilibrium
-from ceasefire.solvers.games.noisy_commitment import observed_tree
 from ceasefire.solvers.games.profiles import action_values, expected, incentives, responding
 from ceasefire.solvers.games.tree import Game
 from experiments.settings.scenario import resolve
 from tests.solvers.games import game_trees as trees
 from tests.solvers.games.game_normal_form import normal_form
+from tests.solvers.games.game_references import observed_tree
 from tests.solvers.games.game_zero_sum import zero_sum
 
 pytestmark = pytest.mark.oracle

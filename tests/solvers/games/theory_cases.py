@@ -13,7 +13,7 @@ import numpy as np
 from scipy.optimize import brentq
 
 from ceasefire.solvers.games.backward import subgame_perfect
-from ceasefire.solvers.games.bimatrix import equilibria, stackelberg
+from ceasefire.solvers.games.bimatrix import equilibria
 from ceasefire.solvers.games.commitment import best_announced
 from ceasefire.solvers.games.flat import Flat, flatten
 from ceasefire.solvers.games.logit import logit_equilibrium
@@ -22,6 +22,7 @@ from ceasefire.solvers.games.profiles import action_values, best_response, respo
 from ceasefire.solvers.games.tree import Game, Node, Number, end, move, nature
 from tests.solvers.games import game_trees as trees
 from tests.solvers.games.game_normal_form import normal_form
+from tests.solvers.games.game_references import stackelberg
 from tests.solvers.games.game_zero_sum import zero_sum
 
 type Point = Mapping[str, float]

@@ -16,9 +16,10 @@ from ceasefire.api.changes import candidates
 from ceasefire.api.sweeps import comparison
 from environment.support.formatting import format_percent
 from experiments.compiled import simulate_many
-from experiments.settings.scenario import is_left_to_ukraine, resolve, without_partners
+from experiments.settings.scenario import resolve, without_partners
 from experiments.sweep import design_of
 from experiments.uncertainty.parameter_sets import fixed_keys
+from tests.support.absent_partners import is_left_to_ukraine
 from tests.support.command_line import ceasefire, printed, table_in
 from tests.support.scripted_runs import ONE_TIER
 from tests.support.stored_sweeps import rendering_nothing
