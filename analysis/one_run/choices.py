@@ -30,16 +30,6 @@ def lead_reasons(response: TierResponse, lead: str) -> str:
     return f" ({'; '.join(reason_phrases(choice))})" if choice and choice["reasons"] else ""
 
 
-def options_taken(response: TierResponse) -> str:
-    """Return how many states send combat forces and how many only support, in brackets after a space; empty if none."""
-    force, support = len(response.latest.having("force")), len(response.latest.having("support"))
-    if force and support:
-        return f" ({force} with combat forces, {support} without combat)"
-    if force:
-        return " (with combat forces)"
-    return " (without combat)" if support else ""
-
-
 def main_reasons_to_decline(response: TierResponse) -> str:
     """Return a sentence on the two most frequent reasons of the states that decline; empty if none was logged."""
     call = response.latest

@@ -6,6 +6,7 @@ import math
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from analysis.one_run.account import UNITED_STATES as US
 from analysis.one_run.choices import lead_reasons, main_reasons_to_decline, withheld_force
 from analysis.one_run.history import (
     LEVEL_PHRASES,
@@ -14,11 +15,11 @@ from analysis.one_run.history import (
     CeasefireHistory,
     Violation,
 )
+from analysis.wording.phrases import capital
 from environment.narration.responses import TierResponse
-from environment.support.formatting import format_points, told_apart
+from environment.support.formatting import format_points, told_apart, who
 from experiments.settings.scenario import partner_tiers
 
-US = "United States"
 PROOF = ("proof", "speed")
 STRENGTH = ("coalition", "forces")
 """Keys of the counterfactuals that strengthen the partners' forces. `PROOF` has those that improve verification."""
@@ -67,11 +68,6 @@ def _missing(ceasefire: CeasefireHistory) -> Shortfall:
     if unproven := _unproven(ceasefire, fatal):
         return Shortfall(f"{unproven}, so no response was called.", PROOF)
     return Shortfall(f"The attack by {fatal.side} opened no case, so no response was called.")
-
-
-def subject(state: str, article: str = "The") -> str:
-    """Return the name of a state as the subject of a sentence, after `article` if it needs one."""
-    return f"{article} {state}" if state.startswith("United ") else state
 
 
 def share_below(share: float, required: float) -> str:
@@ -181,7 +177,7 @@ def _of_partners(response: TierResponse, number: int, end: float) -> list[Shortf
     if lead is None or lead not in response.latest.choices:
         return [*missing, Shortfall(f"The states that responded{at} supported without combat.", STRENGTH)]
     reasons = lead_reasons(response, lead)
-    words = f"{subject(lead)} supported without combat{reasons}, so nobody sent combat forces{at}."
+    words = f"{capital(who(lead))} supported without combat{reasons}, so nobody sent combat forces{at}."
     return [*missing, Shortfall(words, ("us",) if lead == US else STRENGTH)]
 
 
@@ -189,7 +185,7 @@ def _in_tier(response: TierResponse, number: int) -> Shortfall:
     """Explain why a tier that was called did not deliver. `number` is 0 if it is the only tier of partners."""
     lead = response.terms.lead
     if lead is not None and response.latest.lacks_lead:
-        words = f"{subject(lead)} did not join{lead_reasons(response, lead)}, so there was no joint response."
+        words = f"{capital(who(lead))} did not join{lead_reasons(response, lead)}, so there was no joint response."
         return Shortfall(words, ("us",) if lead == US else STRENGTH)
     found = _too_few(response, number)
     return found._replace(words=f"{found.words} {main_reasons_to_decline(response)}".rstrip())

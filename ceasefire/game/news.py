@@ -15,7 +15,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from analysis.one_run.account import PLURALS, VERBS, strength, turnout
-from analysis.one_run.history import History
+from analysis.one_run.history import LEVEL_PHRASES, History
 from ceasefire.game.seats import OPTIONS, SIDES, Question, members
 from environment.data import tables
 from environment.engine.compiled_scenario import World
@@ -25,14 +25,7 @@ from environment.rules.draws import HOUR
 from environment.state import UNAUTHORISED
 from environment.support.formatting import listed, who
 
-LEVELS = (
-    "no hostilities",
-    "harassing fire",
-    "sustained shelling",
-    "deep strikes",
-    "a local incursion",
-    "a major attack",
-)
+LEVELS = ("no hostilities", *LEVEL_PHRASES[1:])
 OWN = {
     Event.OPPORTUNITY: "Your order is not carried out: the terms of the truce still restrain your units.",
     Event.VIOLATION_BEGINS: "Your forces begin {level}.",

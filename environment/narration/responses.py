@@ -171,8 +171,8 @@ class TierResponse:
         By state, in order.
     delivered, missed
         When the required strength had arrived, and when the deadline passed without it.
-    in_war
-        The ``war_answered`` event of a response to the war.
+    share_in_war, joins_war
+        In a response to the war, the share of the requested strength that arrives, and whether that is substantial.
     """
 
     opened: float
@@ -182,7 +182,8 @@ class TierResponse:
     arrivals: dict[str, Arrival] = field(default_factory=dict)
     delivered: float = math.inf
     missed: float = math.inf
-    in_war: Event | None = None
+    share_in_war: float = 0.0
+    joins_war: bool = False
 
     @property
     def latest(self) -> Call:
@@ -231,7 +232,7 @@ class TierResponse:
             case "deadline_missed":
                 self.missed = hour
             case "war_answered":
-                self.in_war = event
+                self.share_in_war, self.joins_war = event["strength"], event["comes"] == "yes"
                 if not event["strength"]:  # if the lead state takes no part, the call has no other event
                     self._asking()
                 elif self.calls:  # Ukraine's answer is not logged in war, and may have completed a quorum

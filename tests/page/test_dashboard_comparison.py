@@ -18,7 +18,6 @@ from ceasefire.page.mesa import CONTROLS, OPENING
 from environment.log import Event, record
 from environment.model import CeasefireModel
 from environment.narration.choice_words import reason_phrases
-from environment.rules.draws import HOUR
 from tests.support.dashboard import visitor_model
 
 
@@ -31,7 +30,7 @@ def first_call_in_an_attack():
     whole, model = CeasefireModel(**OPENING), CeasefireModel(**OPENING)
     attack = run_to_timeline(whole).major_attacks[0]
     choices = [record(row) for row in whole.log if row.event == Event.OPTION_CHOSEN]
-    hour = next(each["t"] for each in choices if each["t"] >= attack.start / HOUR)
+    hour = next(each["t"] for each in choices if each["t"] >= attack.start)
     model.run_until(hour + 0.01)
     return model, {each["actor"]: each for each in choices if each["t"] == hour}
 

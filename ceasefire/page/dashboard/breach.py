@@ -176,10 +176,10 @@ def _local_action(response: TierResponse, end: float) -> str:
 
 def war_card(response: TierResponse) -> Card:
     """Return the card of a tier's response to the war that has ended the cease-fire."""
-    call, answer = response.latest, response.in_war or {}
-    share, sentences = answer.get("strength"), [tally(call)] if response.calls else []
-    if answer.get("comes") == "yes":
-        sentences.append(f"Of the requested strength, {format_percent(share or 0.0)} arrives.")
+    call, share = response.latest, response.share_in_war
+    sentences = [tally(call)] if response.calls else []
+    if response.joins_war:
+        sentences.append(f"Of the requested strength, {format_percent(share)} arrives.")
         return Card("done", " ".join(sentences))
     if share:
         sentences.append(f"Only {format_percent(share)} of the requested strength arrives.")

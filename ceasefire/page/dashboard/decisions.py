@@ -15,7 +15,7 @@ from weakref import WeakKeyDictionary
 from analysis.one_run.account import at
 from analysis.one_run.history import LEVEL_PHRASES
 from ceasefire.game.news import when
-from ceasefire.page.dashboard.model import fatal_violation, renunciation, rows_since
+from ceasefire.page.dashboard.model import fatal_violation, history_of, rows_since
 from ceasefire.page.dashboard.peace_or_war import Weighing, reviews_by_built_in_rule, weigh, weighing_at
 from environment.data import tables
 from environment.engine import questions
@@ -124,8 +124,7 @@ def option_values(model: CeasefireModel, decision: Row) -> list[float] | None:
 
 
 def _russia_renounced(model: CeasefireModel) -> bool:
-    review = renunciation(model)
-    return review is not None and review.actor == RUSSIA
+    return history_of(model).renouncer == "Russia"
 
 
 def _next_review(model: CeasefireModel) -> int | None:

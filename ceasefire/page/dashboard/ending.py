@@ -8,7 +8,7 @@ from agents.reasoning.choice import quantal_share
 from analysis.one_run.account import cause_of_ending, strength
 from analysis.one_run.history import Violation
 from ceasefire.page.dashboard.decisions import shown_weighing
-from ceasefire.page.dashboard.model import final_rows, history_of
+from ceasefire.page.dashboard.model import history_of, rows_since
 from ceasefire.page.dashboard.peace_or_war import Weighing, reviews_by_built_in_rule
 from ceasefire.page.replay.playback import ENDINGS
 from environment.engine.compiled_scenario import RUSSIA, SIDES, UKRAINE
@@ -124,12 +124,12 @@ def _result(tier: TierResponse) -> str:
 
 def _aftermath(model: CeasefireModel) -> str:
     """Return sentences on the partners' response to the war, which came after the ending and did not cause it."""
-    answers, sentences = final_rows(model, Event.WAR_ANSWERED), []
-    if final_rows(model, Event.TRIPWIRE_HIT):
+    answers, sentences = history_of(model).responses.to_war, []
+    if any(row.event == Event.TRIPWIRE_HIT for row in rows_since(model, model.now)):
         sentences.append(
             "Russia’s renewed attack hits the partners’ force on the contact line, which returns fire."
         )
-    if joined := [f"tier {row.tier}" for row in answers if row.y]:
+    if joined := [f"tier {number}" for number, tier in answers.items() if tier.joins_war]:
         sentences.append(
             f"Afterwards, new help arrives for the war at {listed(joined)}; the partners’ choices are below."
         )

@@ -11,8 +11,9 @@ from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
 from analysis.one_run.history import History, Violation
-from environment.engine.compiled_scenario import RUSSIA, SIDES
-from environment.events.endings import COLLAPSE, DIRECT_WAR, SURVIVED
+from analysis.one_run.summary import ends
+from environment.engine.compiled_scenario import RUSSIA
+from environment.events.endings import SURVIVED
 from environment.log import Event, Row, record
 from environment.model import CeasefireModel
 from environment.rules.draws import DAY, HOUR
@@ -99,16 +100,6 @@ class DashboardModel(CeasefireModel):
                 self.run_for(self.hours_per_step)
 
 
-def final_rows(model: CeasefireModel, event: Event) -> list[Row]:
-    """Return the rows of one event at the instant of the ending; none while the run goes on."""
-    return [row for row in rows_since(model, model.now) if row.event == event] if model.over else []
-
-
-def renunciation(model: CeasefireModel) -> Row | None:
-    """Return the strategic review at which a side renounced the cease-fire, if one has."""
-    return next((row for row in final_rows(model, Event.STRATEGIC_REVIEW) if row.x), None)
-
-
 def has_failed(model: CeasefireModel) -> bool:
     """Return whether the cease-fire has ended in war."""
     return model.over and model.ending != SURVIVED
@@ -116,14 +107,10 @@ def has_failed(model: CeasefireModel) -> bool:
 
 def ending_words(model: CeasefireModel) -> str:
     """Return a short sentence on how and when a finished run ended."""
-    day = model.now // DAY
-    if review := renunciation(model):
-        return f"{SIDES[review.actor]} renounces the cease-fire on day {day}."
-    if model.ending == COLLAPSE:
-        return f"The cease-fire collapses on day {day}."
-    if model.ending == DIRECT_WAR:
-        return f"Direct war breaks out on day {day}."
-    return "The cease-fire lasts."
+    history = history_of(model)
+    if history.renouncer:
+        return f"{history.renouncer} renounces the cease-fire on day {model.now // DAY}."
+    return f"The cease-fire {ends(history.ending, model.now / DAY)}."
 
 
 def fatal_violation(model: CeasefireModel) -> Violation | None:

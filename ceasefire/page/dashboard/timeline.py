@@ -7,13 +7,10 @@ from dataclasses import dataclass, field
 from html import escape
 from typing import NamedTuple
 
-from analysis.one_run.history import EXPANDED_ATTACK, INCURSION
-from ceasefire.page.dashboard.model import CALLS, renunciation
-from environment.engine.compiled_scenario import RUSSIA, SIDES
-from environment.events.endings import COLLAPSE, DIRECT_WAR, SURVIVED
+from analysis.one_run.history import EXPANDED_ATTACK, INCURSION, History
+from ceasefire.page.dashboard.model import NOTABLE
 from environment.log import Event, Row, record
 from environment.model import CeasefireModel
-from environment.narration.responses import Responses
 from environment.rules.draws import DAY
 from environment.support.formatting import counted, format_percent
 
@@ -28,13 +25,15 @@ KEY = {
     "responding": "respond",
     "asked": "decline",
 }
+READ = {*NOTABLE, Event.CASE_OPENED, Event.OPTION_CHOSEN, Event.STRATEGIC_REVIEW}
+"""The events that a timeline needs."""
 
 
 class Attack(NamedTuple):
     """A Russian violation at its highest level. Its start and sector identify it in runs that share random numbers."""
 
-    start: int
-    sector: int
+    start: float
+    sector: str
     level: int
     day: float  # on which it reached that level
 
@@ -91,58 +90,46 @@ class Timeline:
 
 def run_to_timeline(model: CeasefireModel) -> Timeline:
     """Run a model to its ending, and return its timeline. If a user's agent raises, the error is the ending."""
-    horizon = model.world.horizon / DAY
+    failure = ""
     try:
         model.run()
     except Exception as error:  # noqa: BLE001 - the dashboard must open, so that its user can step up to the error
-        day = int(model.live.state["now"]) / DAY
-        timeline = Timeline(
-            horizon, day, f"the run fails on day {int(day)} ({type(error).__name__}: {error})"
-        )
-    else:
-        timeline = Timeline(horizon, model.now / DAY, _ending_phrase(model), is_war=model.ending != SURVIVED)
-    _read_log(timeline, model.live.log)
-    timeline.responses = _responses(model)
-    return timeline
-
-
-def _ending_phrase(model: CeasefireModel) -> str:
-    day = model.now // DAY
-    if review := renunciation(model):
-        return f"{SIDES[review.actor]} renounces on day {day}"
-    if model.ending == COLLAPSE:
-        return f"collapses on day {day}"
-    if model.ending == DIRECT_WAR:
-        return f"direct war on day {day}"
-    return "lasts"
-
-
-def _read_log(timeline: Timeline, log: Iterable[Row]) -> None:
-    """Add a log's violations and changes."""
-    places: dict[int, int] = {}  # of each sector's latest violation in the list of attacks
-    begins, escalates = Event.VIOLATION_BEGINS, Event.VIOLATION_ESCALATES
-    changes = Event.RELIABILITY_CHANGES, Event.STANCE_FIXED
-    for row in log:
-        if row.event == begins and row.actor == RUSSIA:
-            places[row.sector] = len(timeline.attacks)
-            timeline.attacks.append(Attack(row.time, row.sector, row.level, row.time / DAY))
-        elif row.event == escalates and row.actor == RUSSIA:
-            place = places[row.sector]
-            timeline.attacks[place] = timeline.attacks[place]._replace(level=row.level, day=row.time / DAY)
-        elif row.event in changes:
-            timeline.changes.append(row)
-
-
-def _responses(model: CeasefireModel) -> list[Response]:
-    """Return the calls on the partners. Those about the war come after the ending, and are left out."""
-    read = Event.CASE_OPENED, Event.OPTION_CHOSEN, Event.STATE_WITHDRAWS, *CALLS
-    rows = (row for row in model.live.log if row.event in read)
-    cases = Responses(map(record, rows), model.world).by_case.values()
-    calls = (call.without(*call.sent) for tiers in cases for tier in tiers.values() for call in tier.calls)
-    found = (
-        Response(call.t / 24, len(call.choices.keys() - call.sent), len(call.responding)) for call in calls
+        failure = f"{type(error).__name__}: {error}"
+    day, log = int(model.live.state["now"]) / DAY, model.live.log
+    history = History((record(row) for row in log if row.event in READ), model.world)
+    return Timeline(
+        horizon=model.world.horizon / DAY,
+        last_day=day,
+        ending=f"the run fails on day {int(day)} ({failure})" if failure else _ending_phrase(history),
+        is_war=history.ending not in ("", "survived"),
+        attacks=_attacks(history),
+        responses=_responses(history),
+        changes=[row for row in log if row.event in (Event.RELIABILITY_CHANGES, Event.STANCE_FIXED)],
     )
-    return sorted(response for response in found if response.asked)
+
+
+def _ending_phrase(history: History) -> str:
+    if history.ending == "survived":
+        return "lasts"
+    how = {"collapse": "collapses", "direct_war": "direct war"}.get(
+        history.ending, f"{history.renouncer} renounces"
+    )
+    return f"{how} on day {int(history.end // 24)}"
+
+
+def _attacks(history: History) -> list[Attack]:
+    russian = (each for each in history.violations if each.side == "Russia")
+    return [Attack(each.start, each.sector, each.level, each.steps[-1][0] / 24) for each in russian]
+
+
+def _responses(history: History) -> list[Response]:
+    """Return the calls on the partners. Those about the war come after the ending, and are left out."""
+    calls = (call for case in history.cases for tier in case.tiers.values() for call in tier.calls)
+    return sorted(
+        Response(call.t / 24, asked, len(call.without(*call.sent).responding))
+        for call in calls
+        if (asked := len(call.choices.keys() - call.sent))
+    )
 
 
 def draw_timeline(

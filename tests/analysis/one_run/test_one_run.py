@@ -91,10 +91,13 @@ def test_cases_that_rest_on_an_error_are_recognised():
 
 
 def test_the_summary_counts_the_states_that_respond():
-    calls = answer("France", "yes"), answer("Poland", "no")
+    calls = *chooses(30, "France", "force"), *chooses(30, "Poland", "decline")
     arrived = arrives("France", 0.2)
     text = summary_text(simulated(*SHELLING[:3], *calls, arrived, *SHELLING[3:]))
-    assert "1 of 2 coalition states responds; 20% of the strength called arrives, 30% is required." in text
+    assert (
+        "1 of 2 states responds, 1 with combat forces; 20% of the strength called arrives, 30% is required."
+        in text
+    )
 
 
 @pytest.mark.slow_cases(1)
@@ -178,11 +181,11 @@ def test_the_summary_describes_an_escalating_case_in_order():
         "At hour 24 the incursion, unopposed by a substantial force, gains value.",
         "Tier 2 at hour 24: 1 state responds, and no substantial force comes.",
         "Ukraine counters the attack at once, in self-defence.",
-        "Tier 2 is called again for the major attack at hour 72: 2 of 3 coalition states respond "
-        "(1 with combat forces, 1 without combat); 25% of the strength called arrives, 30% is required. "
+        "Tier 2 is called again for the major attack at hour 72: 2 of 3 states respond, "
+        "1 with combat forces; 25% of the strength called arrives, 30% is required. "
         "The main reasons for declining were fear of direct war (1 state) and fatigue (1 state).",
         "Tier 3 at hour 73: the United States supports without combat (it fears direct war). "
-        "2 of 2 partners respond (without combat), in the required strength at hour 85",
+        "In all, 2 of 2 states respond, none with combat forces, in the required strength at hour 85",
         "Partners' choices: 3 to decline, 3 to support without combat, 1 to send combat forces (US: 0, 1, 0).",
     ]
     assert [sentence for sentence in sentences if sentence not in text] == []
