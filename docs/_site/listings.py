@@ -156,9 +156,23 @@ def switches() -> Iterator[str]:
     yield table(["Key", "Assumption", "What its switch removes", "Settings"], rows)
 
 
+STATES_INTRODUCTION = """\
+The partners are the 35 states of the coalition and the United States, as `environment/data/states.csv` lists them.
+Use a name or a code in a [what-if](../../gallery/what-if.md#settings-for-states-and-dates).
+Wills and pledges are model-labelled.
+
+- **Strength** is what a state sends if it responds, in points. For a coalition state it is a quarter of the geometric
+  mean of military spending (billion US dollars) and personnel (thousands) in 2022, from the Correlates of War project's
+  National Material Capabilities, version 7. The United States and Ukraine are each assumed to have 100.
+- **Will** is an assumed score from 0 to 1. States with a higher score respond more often.
+- **May fight** is "no" if a state is neutral or its pledge rules out troops. It then gives only support without combat.
+- **Pledge** summarises public statements from 2025 to February 2026. Its **status** is "unverified" if it was not
+  confirmed in the press."""
+
+
 def states() -> Iterator[str]:
     """Yield a table of the partners, strongest first."""
-    yield "[States](../states.md) explains the columns. Wills and pledges are model-labelled."
+    yield STATES_INTRODUCTION
     partners = [state for state in tables.states() if state.group != "ukraine"]
     rows = []
     for state in sorted(partners, key=lambda state: (-state.weight, state.name)):
@@ -219,10 +233,10 @@ SUBPAGES: dict[str, Callable[[], Iterable[Subpage]]] = {
     "parameters": parameter_pages,
     "frameworks": framework_pages,
     "index": lambda: [
+        Subpage("states", "States", states()),
         Subpage("studies", "Studies and scenarios", studies()),
         Subpage("mechanisms", "Mechanisms", switches()),
     ],
-    "states": lambda: [Subpage("states", "List of states", states())],
     "events": lambda: [Subpage("events", "List of events", events())],
     "files": lambda: [
         Subpage("keys-of-frameworks", "Keys of a framework file", framework_keys()),
