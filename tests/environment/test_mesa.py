@@ -245,6 +245,39 @@ def test_batch_run_warns_only_if_its_limit_cuts_a_run_short(monkeypatch: pytest.
     assert row["ending"] == "survived"
 
 
+class Interrupted(CeasefireModel):
+    """A model with an event of Mesa's, which counts the calls of its ``step``."""
+
+    calls = 0
+
+    def __init__(self, **settings: Any) -> None:
+        super().__init__(**settings)
+        self.schedule_event(self.weaken, at=30.5)
+
+    def weaken(self) -> None:
+        self.reliability = 0.05
+
+    def _check_scenario(self) -> None:
+        Interrupted.calls += 1
+
+
+@pytest.mark.slow
+@pytest.mark.filterwarnings("ignore:batch_run stopped")
+@pytest.mark.parametrize(("hours", "limit"), [(1, 1000), (7, 1000), (24, 4), (2.5, 1000)])
+def test_batch_run_skips_the_steps_that_it_discards_and_gives_the_same_rows(
+    monkeypatch: pytest.MonkeyPatch, hours: float, limit: int
+) -> None:
+    monkeypatch.setattr("multiprocessing.set_start_method", lambda *_, **__: None)
+    keys = {"days": 20, "hours_per_step": hours, "bad_faith": 0.7, "incentive": "high"}
+    options = {"rng": range(8), "max_steps": limit, "display_progress": False}
+    every = batch_run(Interrupted, keys, data_collection_period=1, **options)
+    monkeypatch.setattr(Interrupted, "calls", 0)
+    last = batch_run(Interrupted, keys, **options)
+    assert last == list({row["RunId"]: row for row in every}.values())
+    assert limit == 4 or len({row["ending"] for row in last}) > 1
+    assert Interrupted.calls <= 2 * len(last) or hours % 1
+
+
 def test_the_data_collector_has_every_outcome_at_each_step() -> None:
     model = CeasefireModel(days=DAYS, seed=5, hours_per_step=24)
     looked_at = CeasefireModel(days=DAYS, seed=5, hours_per_step=24)
