@@ -15,7 +15,7 @@ from agents.reasoning.expected_effects import expected_size, forecast_chance, pa
 from agents.reasoning.ladder import ATTACK
 from agents.reasoning.versions_9_to_12 import expectations as earlier
 from environment.engine.compiled_scenario import RUSSIA
-from environment.engine.compiler.kernel import enter, entry_point
+from environment.engine.compiler.kernel import as_argument, entry_point
 from environment.engine.record_types import LeaderRecord
 from environment.mesa_support.indices import check_indices
 from environment.parties import AT_START
@@ -52,7 +52,7 @@ def _expectation(
     record: Any, about: int, tier: int, level: int, hours: float, ramp: float, stance: int
 ) -> Expectation:
     arguments = about, int(tier), int(level), float(hours), float(ramp), int(stance)
-    return Expectation(*enter(_read_forecast, record, *arguments))
+    return Expectation(*_read_forecast(as_argument(record), *arguments))
 
 
 def expected_answer(

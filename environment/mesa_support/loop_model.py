@@ -75,8 +75,7 @@ class LoopModel(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
 
     def _keep_own_outcomes(self, goal: float) -> None:
         """Read the users' outcomes at the hour of the ending, if Mesa's clock and events are about to pass it."""
-        state = self.live.state
-        if state["ending"] >= 0 and goal > int(state["now"]) / HOUR:
+        if self.live.state["ending"] >= 0 and goal > self.event_hour:
             self._asking = True
             try:
                 self.own_agents.kept = self.own_agents.outcomes(is_final=False)
@@ -153,6 +152,7 @@ class LoopModel(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
         if self.live.is_log_read:  # an agent may have kept the list
             self.live.update_log()
         decision = ask_python_agent(self, question, who, x, y)
+        self.live.views.observation = None  # the loop will overwrite it
         if self.assignments.queued or next_event_time(self) < self._loop_goal:
             self.live.pause()
         return decision
@@ -179,9 +179,14 @@ class LoopModel(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
         return self._asking and self in ASKED.models
 
     @property
+    def event_hour(self) -> float:
+        """The hour of the latest event that the loop has handled or is handling."""
+        return int(self.live.state["now"]) / HOUR
+
+    @property
     def _time(self) -> Any:
         """The value behind Mesa's observable ``time``. During a decision it is the hour of that decision."""
-        return int(self.live.state["now"]) / HOUR if self._asking else self.__dict__.get("_time", 0.0)
+        return self.event_hour if self._asking else self.__dict__.get("_time", 0.0)
 
     @_time.setter
     def _time(self, hours: float) -> None:

@@ -88,7 +88,7 @@ def paired_uniform(agent: Any, occasion: Any, purpose: str) -> float:
     An observation is identified by its ``u``, which is the same in all cases even if the decision's hour differs.
     """
     number = getattr(occasion, "u", occasion)
-    if not isinstance(number, Real):
+    if not isinstance(number, (float, Real)):  # the first check is far faster
         allowed = "the argument of a decision or a number, as in self.paired_random(situation, 'veto')"
         raise BadInput("occasion", occasion, allowed)
     run = agent.model.live

@@ -184,6 +184,32 @@ def test_a_method_that_is_replaced_during_a_run_is_called():
     assert CeasefireModel(russia=Fickle, **BUSY).run()["days_survived"] == pytest.approx(asked[0] / 24)
 
 
+@pytest.mark.slow
+def test_a_built_in_decision_sees_the_observation_that_it_is_given():
+    """The loop's own observation is not copied again, unless another has replaced it or its decision is over."""
+    kept = []
+
+    class Doubtful(Russia):
+        def at_opportunity(self, situation):
+            with self.unchanged():
+                usual = self.prospects(situation)
+                assert self.prospects(situation._replace(value=2 * situation.value)) != usual
+            with self.unchanged():
+                assert self.prospects(situation) == usual
+            return super().at_opportunity(situation)
+
+        def at_review(self, situation):
+            kept.append(situation)
+            return super().at_review(situation)
+
+    model = CeasefireModel(russia=Doubtful, **BUSY)
+    model.run_for(48)
+    twin = copy.deepcopy(model)
+    assert twin.run() == model.run() == CeasefireModel(**BUSY).run()
+    model.parties.leaderships[0].review_values(kept[-1])
+    assert model.live.state["situation"][0]["hours"] == kept[-1].hours
+
+
 def test_a_compiled_decision_writes_to_the_record_of_its_own_agent():
     """This fails if Numba no longer reads a `RawRecord` as the record itself."""
     first, second = CeasefireModel().parties.responders[:2]

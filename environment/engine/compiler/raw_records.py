@@ -24,8 +24,3 @@ class RawRecord:
                 _TYPES.clear()
             known = _TYPES[id(record.dtype)] = numba.typeof(record), record.dtype  # type: ignore[no-untyped-call]
         self._numba_type_, self.data = known[0], record
-
-
-def with_raw_records(arguments: tuple[Any, ...]) -> list[Any]:
-    """Return the arguments for a compiled function, with each record as a `RawRecord`."""
-    return [RawRecord(each) if type(each) is np.void else each for each in arguments]
