@@ -9,9 +9,9 @@ Tasks are text, so the scheduler needs none of our code, and a worker of any ver
 
 from __future__ import annotations
 
+import asyncio
 import importlib
 import logging
-import multiprocessing
 import pickle
 import re
 import socket
@@ -21,7 +21,7 @@ import threading
 import time
 import warnings
 from collections.abc import Iterator, Sequence
-from concurrent.futures import CancelledError
+from concurrent.futures import CancelledError, ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import lru_cache, partial
@@ -53,12 +53,17 @@ POLL_SECONDS = 1.0  # seconds between polls of the scheduler, and between checks
 RETURN_SECONDS = 60.0  # time to wait for usable workers to return after all of them have left
 QUEUED_PER_THREAD = 2  # shards queued per worker thread, so that workers are never idle
 MOST_FAILED_WORKERS = 2  # workers that may fail on one shard before the sweep stops
+MOST_DEATHS = 4  # workers that may die with one task before it is set aside, as by Dask's default
 EXAMINED = 3  # attempts to isolate the runs of a shard that kill their workers
 MOST_LISTED_WORKERS = 3  # rejected workers that an error message lists
 ADDRESS = re.compile(r"(tcp|tls)://(\[[0-9a-fA-F:.]+\]|[^\s:/\[\]@]+):(\d{1,5})")
 GREETING, LONGEST_GREETING = struct.Struct("<Q"), 2**20  # bytes
 LOST = "the worker and all that watched over it were ended"
 NO_SCHEDULER = "no Dask scheduler could be reached at {} ({}); check that `dask scheduler` is running there"
+OTHER_DASK = (
+    "the scheduler at {} answers, but cannot be used ({}). Its version of Dask is {}, and this machine's is {}: "
+    "they must be the same"
+)
 INSTALL = f"--cluster needs Dask, which is not installed: {how_to_install('cluster')}"
 NO_CERTIFICATE = (
     "--cluster tls://...: Dask has been given no certificates: set DASK_DISTRIBUTED__COMM__TLS__CA_FILE, "
@@ -68,6 +73,10 @@ STALE = f"its code, {ROOT}, has changed on disk since it started: restart it"
 
 type Answer = tuple[str, Any]
 """A worker's reply: ``shard`` with the result of `run_shard`, or ``refused`` or ``fault`` with a reason."""
+
+
+class _Fatal(Exception):
+    """Raised for a task whose workers keep dying."""
 
 
 @contextmanager
@@ -135,7 +144,25 @@ def _connect(distributed: Any, address: str) -> Any:
         )
     except (OSError, ValueError, TypeError, RuntimeError) as error:
         reason = str(error).splitlines()[0] if str(error) else type(error).__name__
+        if not isinstance(error, OSError):
+            _check_version(distributed, address, reason)
         raise RunFailed(NO_SCHEDULER.format(address, reason)) from None
+
+
+def _check_version(distributed: Any, address: str, reason: str) -> None:
+    """Raise `RunFailed` with both versions of Dask if a scheduler that a client cannot use states its own."""
+
+    async def ask() -> Any:
+        arguments = distributed.Security().get_connection_args("client")
+        async with distributed.rpc(address, connection_args=arguments) as scheduler:
+            return await asyncio.wait_for(scheduler.versions(), CONNECT_SECONDS)
+
+    try:
+        with ThreadPoolExecutor(1) as thread:  # a notebook's own thread already runs an event loop
+            theirs = thread.submit(asyncio.run, ask()).result()["packages"]["distributed"]
+    except Exception:  # noqa: BLE001 - whatever the server answers, the caller reports the first error
+        return
+    raise RunFailed(OTHER_DASK.format(address, reason, theirs, distributed.__version__))
 
 
 class Cluster:
@@ -177,6 +204,8 @@ class Cluster:
         with self._lock:
             if time.monotonic() > self._looked + POLL_SECONDS:
                 threads = self._ask_scheduler()
+                if self._threads.keys() - threads.keys():  # a usable worker has left, and may be restarted
+                    self._worked = time.monotonic()
                 self._refused = {each: why for each, why in self._refused.items() if each in threads}
                 self._threads = {each: size for each, size in threads.items() if each not in self._refused}
                 self._looked = time.monotonic()
@@ -199,22 +228,23 @@ class Cluster:
 
     def simulated(self, task: Task, show: Show = lambda runs: None) -> tuple[Receipt, bytes]:
         """Simulate a shard on the cluster and return its receipt and bytes; defer it if it keeps killing workers."""
-        from distributed import KilledWorker
-
         try:
             return self._submit(task)
-        except KilledWorker:
+        except _Fatal:
             raise ShardDeferred(partial(self._isolate_fatal_runs, task)) from None
 
     def _submit(self, task: Task, known: Sequence[RunResult] = ()) -> tuple[Receipt, bytes]:
         """Submit a shard until a compatible worker completes it, and return its receipt and bytes."""
-        work, faults = pickle.dumps((task, known)), 0
+        work, faults, deaths = pickle.dumps((task, known)), 0, 0
         while True:
             kind, payload = self._call_worker(work)
             if kind == "shard":
                 self._worked = time.monotonic()
                 shard: tuple[Receipt, bytes] = payload
                 return shard
+            deaths += payload if kind == "nobody" else 0  # Dask counts anew whenever a task is submitted
+            if deaths >= MOST_DEATHS:
+                raise _Fatal
             faults += kind == "fault"
             if faults == MOST_FAILED_WORKERS:
                 raise RunFailed(
@@ -222,7 +252,9 @@ class Cluster:
                 )
 
     def _call_worker(self, work: bytes) -> Answer:
-        """Submit a task and return the worker's reply, or ``nobody`` if no eligible worker is left."""
+        """Submit a task and return the worker's reply, or ``nobody`` and the number of eligible workers that left."""
+        from distributed import KilledWorker
+
         while not self.room():
             if self._stopped:
                 raise Stopped
@@ -235,13 +267,15 @@ class Cluster:
             try:
                 address, name, kind, payload = answer.result(POLL_SECONDS)
                 break
+            except KilledWorker:
+                raise _Fatal from None
             except (TimeoutError, CancelledError):
                 if self._stopped:
                     raise Stopped from None
                 self.room()  # raises if the scheduler has gone
                 if answer.cancelled() or (where and not self._threads.keys() & where):
                     answer.cancel()
-                    return "nobody", None
+                    return "nobody", len(set(where or ()) - self._refused.keys() - self._threads.keys())
         if kind != "shard":
             self._refuse(address, "" if name == address else f" ({name})", payload)
         return kind, payload
@@ -256,12 +290,11 @@ class Cluster:
 
     def _isolate_fatal_runs(self, task: Task) -> tuple[Receipt, bytes]:
         """Retry a shard that repeatedly killed workers, isolating the responsible runs and marking them as failed."""
-        from distributed import KilledWorker
 
         def kills_workers(run: int) -> bool:
             try:
                 self._submit(replace(task, first=run, count=1))
-            except KilledWorker:
+            except _Fatal:
                 return True
             return False
 
@@ -270,7 +303,7 @@ class Cluster:
 
         suspects: list[int] = []
         for _ in range(EXAMINED):
-            with suppress(KilledWorker):
+            with suppress(_Fatal):
                 shard = without(suspects)
                 # Workers may have died for another reason. Now that they survive, each suspect gets a second try.
                 fatal = [*filter(kills_workers, suspects)]
@@ -330,8 +363,6 @@ def answer(message: bytes) -> Answer:
     problem = _obstacle(tuple(expected.items()), settings[0])
     if problem:
         return "refused", problem
-    # Dask workers are daemons, which multiprocessing forbids to have children. Ours exit with their parent.
-    vars(multiprocessing.current_process())["_config"]["daemon"] = False
     state = get_worker().state
 
     def is_needed() -> bool:

@@ -10,8 +10,8 @@ from multiprocessing import get_context
 from typing import Any
 
 from environment.support.plain_values import whole_number
-from environment.support.platforms import interrupts_blocked, pool_size, processors
-from experiments.running.workers import end_with_parent, without_script
+from environment.support.platforms import pool_size, processors
+from experiments.running.workers import end_with_parent, starting_children
 
 type Map = Callable[[Callable[[Any], Any], Sequence[Any]], Iterable[Any]]
 """Applies a function to tasks and yields the results in order, as the built-in `map` does."""
@@ -47,5 +47,5 @@ def _map_on(
     pool: ProcessPoolExecutor, chunksize: int, function: Callable[[Any], Any], tasks: Sequence[Any]
 ) -> Iterator[Any]:
     # Workers start here. They ignore Ctrl-C, which reaches the whole process group, and do not rerun the script.
-    with interrupts_blocked(), without_script(function.__module__ != "__main__"):
+    with starting_children(needs_script=function.__module__ == "__main__"):
         return pool.map(function, tasks, chunksize=chunksize)

@@ -18,8 +18,10 @@ import pytest
 
 from environment.errors import BadInput, CeasefireError, RunFailed
 from experiments.designs.study import Study, override
+from experiments.engines import ENGINES
 from experiments.running.cluster import Cluster as ClusterPool
-from experiments.running.cluster import connected
+from experiments.running.cluster import _Fatal, connected
+from experiments.running.runner import ShardDeferred
 from experiments.storage.integrity import inspect_folder
 from packaging_support.names import OUTER, PACKAGE
 from tests.support.command_line import printed
@@ -313,15 +315,13 @@ def test_a_crashing_run_gives_the_same_row_locally_and_on_a_cluster(tmp_path, tw
 @pytest.mark.long
 def test_a_run_is_not_blamed_for_workers_that_die_for_another_reason(tmp_path, two, monkeypatch):
     """Random kills seldom fall in this order: on a shard, on its second attempt, and on its first run alone."""
-    from distributed import KilledWorker
-
     submit, deaths = ClusterPool._submit, []
 
     def unlucky(self, task, known=()):
         with self._lock:
             if len(deaths) < 3 and (not deaths or task.name == deaths[0].name):
                 deaths.append(task)
-                raise KilledWorker(task.name, None, 3)
+                raise _Fatal
         return submit(self, task, known)
 
     monkeypatch.setattr(ClusterPool, "_submit", unlucky)
@@ -355,6 +355,46 @@ def test_a_run_that_kills_its_dask_worker_fails_alone(tmp_path, env):
     assert list(bad["replication"]) == [BAD] and list(bad["arm"]) == ["reviews"]
     assert list(bad["error"]) == ["the worker and all that watched over it were ended"]
     assert nothing_left(folder)
+
+
+REFUSES_OR_DIES = """
+import os
+from distributed import get_worker
+worker = get_worker()
+if worker.name != "stranger":
+    os._exit(1)
+answer = worker.address, worker.name, "refused", "another version"
+"""
+
+
+@pytest.mark.long
+def test_a_fatal_shard_is_set_aside_although_a_worker_was_refused(tmp_path, env, monkeypatch):
+    """Tasks then name their workers, so Dask cannot count the deaths. No shard has succeeded before the first."""
+    monkeypatch.setattr("experiments.running.cluster.PROGRAM", REFUSES_OR_DIES)
+    monkeypatch.setattr("experiments.running.cluster.MOST_DEATHS", 2)
+    with cluster(tmp_path, env) as mixed, connected(mixed.address) as pool_of:
+        mixed.hire("--name", "stranger")
+        with pool_of(ENGINES["compiled"], 60.0, 2**32) as pool:
+            with pytest.raises(RunFailed, match="another version"):
+                pool.simulated(None)
+            mixed.hire("--name", "friend", nanny=True)
+            await_that(lambda: "friend" in names(mixed), "the worker did not join")
+            with pytest.raises(ShardDeferred):
+                pool.simulated(None)
+
+
+def test_a_scheduler_that_the_client_cannot_use_is_named_with_its_version():
+    """Before 2025, a scheduler's ``identity`` took no arguments."""
+    import distributed
+
+    with distributed.LocalCluster(
+        n_workers=0, host="127.0.0.1", protocol="tcp://", dashboard_address="127.0.0.1:0"
+    ) as old:
+        old.scheduler.handlers["identity"] = lambda: old.scheduler.identity()
+        old.scheduler.handlers["versions"] = lambda: {"packages": {"distributed": "2024.8.0"}}
+        said = f"version of Dask is 2024.8.0, and this machine's is {distributed.__version__}"
+        with pytest.raises(RunFailed, match=said), connected(old.scheduler_address):
+            pass
 
 
 @pytest.mark.parametrize(
