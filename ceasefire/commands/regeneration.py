@@ -91,7 +91,8 @@ def _is_simulated(results: PaperResults, name: str) -> bool:
         stored = open_results(results.folder(name), strict=True)
     except CeasefireError:  # resuming the sweep repairs the folder, or explains why it cannot
         return False
-    return with_wording_of(results.study(name), stored.study) == results.study(name)
+    study = results.study(name).model_copy(update={"merge_baselines": stored.study.merge_baselines})
+    return with_wording_of(study, stored.study) == study
 
 
 def remaining_steps(

@@ -35,6 +35,7 @@ TYPED_FIELDS = {
 """The fields of a study that the options of ``ceasefire sweep`` give."""
 INCIDENTAL_FIELDS = {
     "name", "title", "question", "own_question", "figure", "outcomes", "arms", "violators", "ukraine_alone",
+    "merge_baselines",
 }  # fmt: skip
 """The fields that do not affect the estimates in an answer."""
 
@@ -47,6 +48,7 @@ def sweep_again(study: Study) -> str:
     changes: dict[str, Any] = {"seed": study.seed, "precision": study.precision, "quantity": study.quantity}
     changes["runs"] = None if study.incentive_runs else study.runs
     changes["ukraine_alone"] = study.ukraine_alone  # --quantity adds these runs if they are needed
+    changes["merge_baselines"] = study.merge_baselines
     changes["violators"] = study.violators  # additional incentives do not affect the other runs
     changes["figure"] = shipped.figure.model_copy(
         update={"marks": study.figure.marks}

@@ -7,21 +7,29 @@ from contextlib import nullcontext
 from dataclasses import replace
 
 import numpy as np
+import pandas as pd
 import pytest
 
-from ceasefire import load
+from ceasefire import load, sweep
 from ceasefire.api.run_study import run_study
 from ceasefire.api.running import Execution, configured
 from ceasefire.commands.stopping import guarded
 from environment.errors import RunFailed
 from experiments.compiled import simulate_many
-from experiments.designs.study import override, with_other_incentives
+from experiments.designs.design import with_merged_baselines
+from experiments.designs.study import override, parse_study, with_other_incentives
 from experiments.running.shards import run_shard
-from experiments.settings.scenario import OF_RESPONSES, with_usual_responses, without_partners
+from experiments.settings.scenario import (
+    OF_RESPONSES,
+    OF_TIERS,
+    with_unused_defaults,
+    without_partners,
+    without_response,
+)
 from experiments.storage.checksums import read_ledger
 from experiments.storage.integrity import inspect_folder, inspect_with_changes
-from experiments.sweep import compare_study, run_sweep
-from tests.support.configurations import MEMBERS, configuration, scenario_of
+from experiments.sweep import compare_study, design_of, run_sweep
+from tests.support.configurations import MEMBERS, WITH_REPUTATION, configuration, scenario_of
 
 RUNS = 8
 STUDY = configured(with_other_incentives(compare_study(["multi-tier"])), runs=RUNS, days=20)
@@ -86,6 +94,8 @@ def what_if(folder, on_answer=lambda answer: None, resume=False):
             {"settings": {"verification.delay_hours": 3}},
             {"full": RUNS, "observe-only": RUNS, "ukraine-acts": RUNS},
         ),
+        ({"settings": {"believed_reliability": 0.9}}, {"full": RUNS}),
+        ({"settings": {"beliefs.strength": 2}}, {"full": RUNS, "ukraine-acts": RUNS}),
         ({"seed": 2}, {"full": RUNS, "observe-only": RUNS, "ukraine-acts": RUNS}),
     ],
 )
@@ -119,8 +129,54 @@ def test_ukraine_alone_has_the_same_runs_with_the_usual_responses_of_partners(gr
     other = {key: value / 2 + 0.1 for key, value in usual.values.items() if key.startswith(OF_RESPONSES)}
     changed = replace(usual, values={**usual.values, **other})
     np.testing.assert_equal(
-        *(simulate_many(each, 1, range(4)) for each in (changed, with_usual_responses(changed)))
+        *(simulate_many(each, 1, range(4)) for each in (changed, with_unused_defaults(changed)))
     )
+
+
+@pytest.mark.quick_cases(1)
+@pytest.mark.parametrize("number", [*WITH_REPUTATION[:6], *range(MEMBERS * 230, MEMBERS * 500, MEMBERS * 31)])
+def test_monitoring_only_has_the_same_runs_whatever_is_assumed_of_the_tiers(number):
+    drawn = without_response(scenario_of(configuration(number)))
+    numbers = {key: value for key, value in drawn.values.items() if isinstance(value, float)}
+    other = {key: abs(value) / 2 + 0.1 for key, value in numbers.items() if key.startswith(OF_TIERS)}
+    changed = replace(drawn, values={**drawn.values, **other, "doctrine.major": "force"})
+    usual = with_unused_defaults(changed)
+    assert usual.digest() == with_unused_defaults(drawn).digest()
+    np.testing.assert_equal(*(simulate_many(each, 1, range(4)) for each in (changed, usual)))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("key", "of_ukraine_alone"),
+    [("believed_reliability", 1), ("beliefs.credibility", 2), ("response.fights", 1)],
+)
+def test_a_baseline_that_a_factor_cannot_change_runs_once_unless_its_folder_has_more(
+    pool, tmp_path, key, of_ukraine_alone
+):
+    options = {"runs": RUNS, "days": 60, "figures": False, "progress": False}
+    merged = sweep({key: [0.2, 0.8]}, out=tmp_path / "changed", **options)
+    assert pool.arms("changed") == {
+        "full": 2 * RUNS,
+        "observe-only": RUNS,
+        "ukraine-acts": of_ukraine_alone * RUNS,
+    }
+
+    fields = merged.study.model_dump(exclude={"merge_baselines"}, exclude_none=True, mode="json")
+    earlier = run_sweep(parse_study(fields, "test"), tmp_path / "earlier", progress=False)
+    simulated = pool.runs.total()
+    assert sum(pool.arms("main").values()) > sum(pool.arms("changed").values())
+    resumed = sweep({key: [0.2, 0.8]}, out=earlier, resume=True, **options)
+    assert pool.runs.total() == simulated
+    pd.testing.assert_frame_equal(merged.estimates, resumed.estimates)
+
+
+@pytest.mark.slow
+def test_a_users_russia_may_read_any_setting_so_its_baselines_stay_apart(tmp_path):
+    (tmp_path / "own.py").write_text("import ceasefire\nclass Own(ceasefire.Russia): pass\n", "utf-8")
+    fields = {"title": "t", "question": "q", "parameters": {"believed_reliability": [0.2, 0.8]}}
+    for settings, baselines in (({}, 1), ({"rules.russia": f"{tmp_path / 'own.py'}:Own"}, 2)):
+        study = with_merged_baselines(parse_study(fields | {"settings": settings}, "test"))
+        assert [group.arm for group in design_of(study).groups].count("observe-only") == baselines
 
 
 @pytest.mark.slow
