@@ -197,17 +197,11 @@ class Playback(History):
         words, label = STANCES[e["stance"]]
         self.note(e["t"], 5, f"The United States {words}.", label)
 
-    def _state_withdraws(self, e: Event, _: None) -> None:
-        self._note_scheduled(e, "withdrawal")
+    def _scheduled_change(self, e: Event, _: None) -> None:
+        label = "withdrawal" if e["event"] == "state_withdraws" else ""
+        self.note(e["t"], 6, f"{capital(DESCRIPTIONS[e['event']](dict(e)))}.", label)
 
-    def _stance_fixed(self, e: Event, _: None) -> None:
-        self._note_scheduled(e, "")
-
-    _reliability_changes = _stance_fixed
-
-    def _note_scheduled(self, e: Event, label: str) -> None:
-        text = DESCRIPTIONS[e["event"]](dict(e))
-        self.note(e["t"], 6, f"{capital(text)}.", label)
+    _state_withdraws = _stance_fixed = _reliability_changes = _scheduled_change
 
     def _note_response(self, case: CaseHistory) -> None:
         """Add a caption for each call in a case, and for the arrival of the partners' required strength."""

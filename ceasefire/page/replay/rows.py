@@ -103,9 +103,7 @@ def breach_rows(
     for violation in history.violations:
         if violation.sector == subject.sector and violation.start < end and violation.end > start:
             _add_violation(sides[violation.side], violation, is_accused=violation.side == side)
-    for event in local:
-        if event["event"] == "self_defence":
-            _add_self_defence(sides["Ukraine"], event, local)
+            _add_self_defence(sides["Ukraine"], violation)
     for case in related:
         for number, tier in case.tiers.items():
             _add_local_action(sides["Ukraine"], tier, number, case.closed)
@@ -127,13 +125,13 @@ def _add_violation(row: Row, violation: Violation, is_accused: bool) -> None:
         row.note(violation.end, "Its violation is halted." if violation.halted else "Ends its violation.")
 
 
-def _add_self_defence(row: Row, event: Event, local: Sequence[Event]) -> None:
-    if event["acts"] != "yes":
-        row.note(event["t"], "Is not ready to counter the attack.")
-        return
-    ends = (e["t"] for e in local if e["event"] in ("halted", "violation_ends") and e["actor"] == "Russia")
-    row.bar(event["t"], next((hour for hour in ends if hour >= event["t"]), math.inf))
-    row.note(event["t"], "Counters the attack in self-defence.")
+def _add_self_defence(row: Row, attack: Violation) -> None:
+    began, _ = attack.steps[-1]
+    if attack.defended:
+        row.bar(began, attack.end)
+        row.note(began, "Counters the attack in self-defence.")
+    elif attack.defended is not None:
+        row.note(began, "Is not ready to counter the attack.")
 
 
 def _verification(events: Sequence[Event], cases: dict[int, CaseHistory]) -> Row:
