@@ -116,3 +116,17 @@ def test_too_much_text_is_refused_and_deep_escapes_spoil_no_link(results: Page, 
     assert not refused["rows"] and "more than 200,000 characters" in refused["messages"][0]
     nested = results.evaluate(PLOT, f"&{'amp;' * 20_000}\n{'x' * 100_000} {link}")
     assert len(nested["rows"]) == 1
+
+
+def test_tables_keep_their_numbers_beside_a_link_without_a_table_or_a_second_game(
+    results: Page, link: str
+) -> None:
+    def of(table: str) -> str:
+        return link.replace("&table=1", f"&table={table}" if table else "")
+
+    found = results.evaluate(
+        PLOT, "\n".join([of("5"), of(""), of("3"), of("Window"), f"{of('3')}&ceasefire=2"])
+    )
+    assert found["names"] == ["3a. Table 3", "3b. Table 3", "Table 5", "A. No table given", "B. Window"]
+    labels = results.locator(".plot").first.locator("text.halo").all_text_contents()
+    assert labels == ["3a, 3b, 5, A, B"]

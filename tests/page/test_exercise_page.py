@@ -171,6 +171,7 @@ def test_a_wrong_link_gets_one_message(context: BrowserContext, one_file: str) -
         f"v=2&seed={SEED}&drafts=00000&doctrine=12&at=story": "not possible",
         f"v=2&seed={SEED}&drafts=0000&at=reply": "drafts",
         f"seed={SEED}&drafts=0000&at=reply": "needs a server",
+        f"v=2&seed={SEED}&drafts=21000&doctrine=12&ceasefire=1&orders=111&at=story": "more orders",
         f"v=3&seed={SEED}": "a later release",
         f"seed={SEED}&model=3": "needs a server",
         f"seed={SEED}&model={SEMANTICS + 1}": "a later release",
@@ -304,3 +305,57 @@ def test_a_reply_shows_its_odds_and_each_table_on_a_seed_has_its_own_cease_fire(
         page.wait_for_selector(f"#screen .step:text-is('{crisis['step']}')")
     page.goto(f"{link}&doctrine=11&at=story")
     page.wait_for_selector("#screen .error:has-text('not possible')")
+
+
+def marked(page: Page) -> str:
+    page.wait_for_selector("html[data-ready] .choice")
+    return "".join(each.get_attribute("value") or "" for each in page.locator(".choice :checked").all())
+
+
+def test_enter_begins_a_game_and_back_and_reload_keep_the_marked_terms(
+    context: BrowserContext, one_file: str
+) -> None:
+    page = open_page(context.new_page(), one_file)
+    page.get_by_text("Choose the hidden stakes").click()
+    page.fill("#table", "4")
+    page.press("#table", "Enter")
+    press(page, "Write the first draft")
+    page.locator(".choice").nth(1).locator("input").nth(2).check()
+    page.reload()
+    assert marked(page) == "2" and "table=4" in page.url
+    for draft in ("01201", "00000"):
+        choose(page, draft)
+        press(page, "Propose")
+        assert "chosen" not in page.url
+        page.go_back()
+        assert marked(page) == draft
+        press(page, "Propose")
+        press(page, "Revise")
+        assert marked(page) == draft
+
+
+def test_a_mistyped_seed_stays_in_its_field_with_a_message(context: BrowserContext, served: Served) -> None:
+    page = open_page(context.new_page(), f"{served.address}exercise.html")
+    page.get_by_text("Choose the hidden stakes").click()
+    page.fill("#seed", "12a")
+    page.press("#seed", "Enter")
+    assert page.locator("#seed:invalid:focus").is_visible() and "#" not in page.url
+    page.fill("#seed", " 21 ")
+    page.press("#seed", "Enter")
+    page.wait_for_selector("#screen .goal")
+    assert "seed=21" in page.url
+
+
+def test_a_link_that_stops_short_opens_the_game_where_it_stands(
+    context: BrowserContext, one_file: str, library: Exercise
+) -> None:
+    draft = accepted(library, 1, "0")[0]
+    link = f"{one_file}#v=2&seed={SEED}&drafts={draft}"
+    for end, button in {
+        "&doctrine=12&at=debrief": "Stay out",
+        "&doctrine=12": "Stay out",
+        "": "Sign this",
+    }.items():
+        page = open_page(context.new_page(), link + end)
+        press(page, button)
+        assert page.url.endswith("at=story") and page.locator(".timeline").is_visible()

@@ -11,21 +11,34 @@ const root = document.documentElement;
 const reveal = (view) => { for (const each of all("[data-view]")) each.hidden = each.dataset.view !== view; };
 let turn = 0;
 
+const urlOf = (address) => `${location.href.split("#")[0]}#${address}`;
+
 function visit(address) {
-  optional(() => history.pushState(null, "", `${location.href.split("#")[0]}#${address}`));
+  optional(() => history.pushState(null, "", urlOf(address)));
   return show(address);
 }
 
 /** Return the index of a play's act, and the elements of its screen. */
 async function screen(address) {
   try {
-    const play = read(address);
+    const game = await load(read(address));
+    const { play } = game;
     const act = ACTS.findIndex((each) => play.at in each);
-    const elements = await ACTS[act][play.at](await load(play), (next) => visit(write(next)));
-    return [act, [...elements, versionNote(play)]];
+    const go = (next) => visit(write({ ...next, chosen: "" }));
+    const remember = (chosen) => optional(() => history.replaceState(null, "", urlOf(write({ ...play, chosen }))));
+    return [act, [...await ACTS[act][play.at](game, go, remember), versionNote(play)]];
   } catch (error) {
     return [-1, failure(error, () => show(address))];
   }
+}
+
+function begin() {
+  if (!$("#seed").checkValidity()) {
+    $("#stakes").open = true;
+    $("#seed").reportValidity();
+    return;
+  }
+  visit(write(newGame({ seed: $("#seed").value.trim() || STAKES[0], table: $("#table").value.trim() })));
 }
 
 async function show(address) {
@@ -59,7 +72,8 @@ async function show(address) {
 
 root.dataset.live = "";
 theme();
-$("#begin").onclick = () => visit(write(newGame({ seed: $("#seed").value.trim() || STAKES[0], table: $("#table").value.trim() })));
+$("#begin").onclick = begin;
+for (const each of all("#stakes input")) each.onkeydown = (event) => { if (event.key === "Enter" && !event.isComposing) begin(); };
 $("#class-form").onchange = () => waiting($("#status"), showCards);
 $("#plot").onclick = () => visit(String(new URLSearchParams({ results: $("#links").value })));
 for (const each of all("[data-print]")) each.onclick = () => print();

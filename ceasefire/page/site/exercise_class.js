@@ -3,7 +3,7 @@
 import { $, files, make } from "./dom.js";
 import { POINTS, box, comparison, gainsChart, list, note, scatter, stacked, text } from "./exercise_charts.js";
 import { LONGEST_TEXT, findLinks } from "./exercise_links.js";
-import { FIRM_SEED, MODEL, STAKES, VERSION, capital, ceasefireOf, linkTo, load, part, read, termsOf } from "./exercise_play.js";
+import { FIRM_SEED, MODEL, STAKES, VERSION, capital, ceasefireOf, linkTo, load, part, read, tableNumber, termsOf } from "./exercise_play.js";
 
 const MOST_LINKS = 60;
 /** Whether students cannot simply open this address: it is local, or a server's, which needs its token. */
@@ -44,7 +44,7 @@ export async function showKey() {
 /** Return a game with the names before its links, or else the name of its table. */
 function named({ game, names }) {
   const { table } = game.play;
-  const name = [...names].join(" / ") || (/^\d+$/.test(table) ? `Table ${table}` : table);
+  const name = [...names].join(" / ") || (/^\d+$/.test(table) ? `Table ${table}` : table) || "No table given";
   return { ...game, name };
 }
 
@@ -119,11 +119,22 @@ function concessions(games) {
   })), note(`Each dot is a draft that could have been signed, and rings are the tables’ treaties. A dot above and to the right of a ring was better for both. ${POINTS}`));
 }
 
+/** Return A to Z, then AA and so on, for a count from 0. */
+const letters = (count) => (count < 26 ? "" : letters(Math.floor(count / 26) - 1)) + String.fromCharCode(65 + count % 26);
+
+/** Return games in order, labelled with their table's number. A table's several games get 3a, 3b; those of no table A, B. */
+function labelled(games) {
+  const numberOf = (game) => tableNumber(game.play.table);
+  const numbers = [...new Set(games.map(numberOf))].sort((a, b) => (a || Infinity) - (b || Infinity));
+  return numbers.flatMap((number) => games.filter((game) => numberOf(game) === number).map((game, k, same) => {
+    const suffix = same.length > 1 ? letters(k).toLowerCase() : "";
+    return { ...game, label: number ? `${number}${suffix}` : letters(k) };
+  }));
+}
+
 export async function showResults(pasted) {
-  const { games, messages } = await pastedGames(pasted);
-  const areNumbered = new Set(games.map(({ play }) => play.table).filter((table) => /^\d{1,2}$/.test(table))).size === games.length;
-  games.forEach((game, k) => { game.label = areNumbered ? game.play.table : String(k + 1); });
-  games.sort((a, b) => a.label - b.label);
+  const { games: found, messages } = await pastedGames(pasted);
+  const games = labelled(found);
   const [signed, guaranteed] = [games.filter((each) => each.isSigned), games.filter((each) => each.story)];
   const heads = ["Table", "Treaty", "Promise", "Lasts three years", "Risk of direct war", "Cost per year", "Orders in crises", "Ending"];
   $("#unread").replaceChildren(...messages.map((message) => make("li", {}, message)));

@@ -27,6 +27,7 @@ const FIELDS = {
   guess: ["", /^(100|\d{0,2})$/],
   ceasefire: ["", /^[1-6]?$/],
   orders: ["", /^[012]{0,3}$/],
+  chosen: ["", /^[012-]{0,5}$/], // the options that are marked on this screen, with "-" where there is none yet
   at: ["brief", /^(brief|draft|reply|doctrine|guess|story|debrief)$/],
 };
 
@@ -41,6 +42,7 @@ export const linkTo = (play) => `${location.href.split("#")[0]}#${write(play)}`;
 export function read(address) {
   const given = new URLSearchParams(address);
   if (!given.has("v") && (given.has("drafts") || given.has("model"))) given.set("v", "1");
+  if (!given.has("at") && given.get("drafts")) given.set("at", given.get("doctrine") ? "story" : "reply"); // a link that was cut short
   return Object.fromEntries(Object.entries(FIELDS).map(([key, [usual, form]]) => {
     const value = given.get(key) ?? usual;
     if (!form.test(value)) throw new Error(key === "seed" ? "It needs a seed, which is a whole number." : `Its value for “${key}” is incomplete or not allowed.`);
@@ -71,10 +73,13 @@ export async function part(path, version = MODEL) {
 /** Return a part under a play's own rules and model. */
 export const partOf = (play, path) => part(play.v === "1" ? path : `${play.v}/${path}`, play.model);
 
+/** Return the number in a table's name, or 0 if it has none. */
+export const tableNumber = (table) => Number(table.match(/[1-9]\d{0,2}/)?.[0] ?? 0);
+
 /** Return the number of a play's cease-fire. Tables 1 to 6 get different ones, as do six odd or even tables. */
 export function ceasefireOf({ v, ceasefire, table }) {
   if (ceasefire || v === "1") return Number(ceasefire || 1);
-  const index = Number(table.match(/[1-9]\d{0,2}/)?.[0] ?? 1) - 1;
+  const index = (tableNumber(table) || 1) - 1;
   return (index + Math.floor(index / CEASEFIRES)) % CEASEFIRES + 1;
 }
 
@@ -120,8 +125,12 @@ export async function load(play) {
     if (isSigned && play.doctrine !== last.outlook.doctrine) throw new Error(IMPOSSIBLE);
   }
   if (play.doctrine) {
-    game.path = `${play.seed}/${ceasefireOf(play)}/${last.draft.slice(0, 4)}/${play.doctrine}/${play.orders || "-"}`;
-    game.story = await partOf(play, `story/${game.path}`);
+    for (let count = 0; count <= play.orders.length; count += 1) {
+      if (game.story?.ending) throw new Error("It has more orders than its cease-fire has crises.");
+      game.path = `${play.seed}/${ceasefireOf(play)}/${last.draft.slice(0, 4)}/${play.doctrine}/${play.orders.slice(0, count) || "-"}`;
+      game.story = await partOf(play, `story/${game.path}`);
+    }
+    if (game.story.crisis && play.at === "debrief") game.play = { ...play, at: "story" }; // an order is still due
   }
   return game;
 }

@@ -1,4 +1,5 @@
-// The screens of a play. Each takes the result of `load` and a function that goes to another play, and returns elements.
+// The screens of a play. Each returns elements, given the result of `load`, a function that goes to another play,
+// and one that keeps the marked options in the address, where Back and a reload find them.
 
 import { $, link, make } from "./dom.js";
 import { POINTS, box, comparison, gainsChart, gauge, hundredDots, list, note, text, timeline } from "./exercise_charts.js";
@@ -23,7 +24,7 @@ function choice({ key, name, hint, options }, chosen, ...remarks) {
   group.setAttribute("aria-labelledby", `about-${key}`);
   return group;
 }
-const digits = (groups) => groups.map((group) => $(":checked", group)?.value ?? "").join("");
+const digits = (groups) => groups.map((group) => $(":checked", group)?.value ?? "-").join("");
 
 function rounds(replies) {
   return list(replies.map(({ draft, sides, outlook: odds }, k) => {
@@ -44,13 +45,14 @@ function brief({ play, talks, opening: { brief: briefing } }, go) {
     row(button("Write the first draft", () => go({ ...play, at: "draft" }), "main"))];
 }
 
-function draft({ play, talks, replies, last, opening: { issues } }, go) {
-  const groups = issues.map((issue, k) => choice(issue, last?.draft[k], ...(last?.sides ?? []).filter((each) => each.issue === issue.key)
+function draft({ play, talks, replies, last, opening: { issues } }, go, remember) {
+  const groups = issues.map((issue, k) => choice(issue, (play.chosen || last?.draft)?.[k], ...(last?.sides ?? []).filter((each) => each.issue === issue.key)
     .map((each) => make("small", { className: `objection ${COLOURS[each.side]}` }, `${each.side} objected to “${issue.options[last.draft[k]].label}”`))));
   const propose = button("Propose this draft", () => go({ ...play, drafts: [...replies.map((each) => each.draft), digits(groups)].join("."), at: "reply" }), "main");
   const missing = make("small", {}, "Choose a term on each issue.");
-  const onchange = () => { missing.hidden = digits(groups).length === groups.length; propose.disabled = !missing.hidden; };
-  onchange();
+  const check = () => { propose.disabled = digits(groups).includes("-"); missing.hidden = !propose.disabled; };
+  const onchange = () => { check(); remember(digits(groups)); };
+  check();
   return [heading(talks.rounds[replies.length].title, "What do you propose?"),
     box("leanings", make("span", { className: "ua" }, "← Ukraine’s position"), make("span", { className: "ru" }, "Russia’s position →")),
     make("div", { onchange }, ...groups), row(propose, missing), rounds(replies)];
@@ -69,17 +71,18 @@ function reply({ play, talks, replies, last }, go) {
 }
 
 /** Only a play of version 1 has this screen. */
-function doctrine({ play, treaty }, go) {
-  const groups = treaty.questions.map((question, k) => choice(question, play.doctrine[k]));
+function doctrine({ play, treaty }, go, remember) {
+  const groups = treaty.questions.map((question, k) => choice(question, (play.chosen || play.doctrine)[k]));
   const announce = button("Announce this doctrine", () => go({ ...play, doctrine: digits(groups), orders: "", at: "story" }), "main");
   const gauges = make("div", { className: "gauges", ariaLive: "polite" });
-  function onchange() {
+  function check() {
     const chosen = treaty.doctrines[digits(groups)];
     const most = (name) => Math.max(...Object.values(treaty.doctrines).map((each) => each[name].value));
     announce.disabled = !chosen;
     gauges.replaceChildren(...["war_risk", "cost"].map((name) => gauge({ value: chosen?.[name].text ?? "–", share: chosen?.[name].value / most(name), label: `${treaty.labels[name]}${name === "cost" ? ", in deliveries of military support" : ""}` })));
   }
-  onchange();
+  const onchange = () => { check(); remember(digits(groups)); };
+  check();
   return [heading(`Signed: ${treaty.terms}`, treaty.title), text(treaty.text), make("div", { onchange }, ...groups), gauges,
     row(announce), note(`A full bar is the highest value of any doctrine. ${treaty.note} ${source(play)}`)];
 }
@@ -146,7 +149,7 @@ async function debrief(game, go) {
   const orders = sections.find((each) => each.key === "orders"); // a game of version 1 may have had no crisis
   const [deeds, caveat, ...further] = orders?.text ?? [aftermath];
   const promise = game.treaty ? ` Your doctrine: ${game.estimates.words}.` : "";
-  return [heading("Debrief", (orders ?? ending).title), text(`${deeds} ${ending.step}: ${ending.title}.`), again(play, go),
+  return [heading("Debrief", (orders ?? ending).title), text(`${deeds} ${ending.step}: ${ending.title}. ${ending.kind === "survived" ? "" : ending.text}`), again(play, go),
     orders ? box("two replayed", box("", comparison(orders), note(orders.note)),
       box("", text(caveat), make("details", {}, make("summary", {}, "More about this replay"), text(further.join(" "))))) : "",
     Object.assign(section("Lessons", "What this game shows", box("lessons", ...lessons.map((each) => box("", make("h2", {}, each.title), text(each.text))))), { open: true }),
