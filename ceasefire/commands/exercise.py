@@ -18,7 +18,7 @@ from ceasefire.game.guarantees import FIRST_MODEL, GUARANTEES
 from ceasefire.game.talks_game import TalksGame
 from ceasefire.game.treaties import RESPONSES, RUNS, Doctrine, Regime
 from environment.errors import BadInput
-from environment.support.formatting import aligned, counted, filled
+from environment.support.formatting import aligned, filled
 from environment.support.platforms import shell_join
 from experiments.versioning.identity import SEMANTICS
 
@@ -78,11 +78,13 @@ class Sitting:
         return Regime(self.talks.replies[-1].treaty, self.talks.doctrine)
 
     def _is_as_in_the_exercise(self, game: Game) -> bool:
-        """Return whether a game has the exercise's cease-fire, and follows its doctrine outside the crises."""
-        orders = {each.place for each in crises.crises_decided(game)}
+        """Return whether a game has the exercise's cease-fire, the player's own orders, and otherwise its doctrine."""
+        decided = crises.crises_decided(game)
+        orders = {each.place for each in decided}
         others = (each for each in game.course.asked if each.choice and each.place not in orders)
         is_picked = game.replication == self._replication(self._signed_regime())
-        return is_picked and all(each.choice == each.default for each in others)
+        are_own = not any(each.delegated for each in decided)
+        return is_picked and are_own and all(each.choice == each.default for each in others)
 
     def play(self) -> None:
         """Play to the end of the debrief, or until the player stops."""
@@ -216,14 +218,13 @@ class Sitting:
             if belief := story.get("belief"):
                 lines = [f"  {gauge['value']}: {gauge['label']}" for gauge in belief["gauges"]]
                 _say(f"{belief['title']}:", *lines, belief["note"])
-            attacks = counted(len(story["attacks"]), "major attack")
             if ending := story["ending"]:
-                _heading(f"{ending['step']}, after {attacks} so far")
+                _heading(f"{ending['step']}, with {story['tally']}")
                 _say(f"{ending['title']}. {ending['text']}")
                 return play
             crisis = story["crisis"]
             assert crisis
-            _heading(f"{crisis['step']}, after {attacks} so far")
+            _heading(f"{crisis['step']}, with {story['tally']}")
             _say(*crisis["text"], *(f"  {gauge['value']}: {gauge['label']}" for gauge in crisis["gauges"]))
             if self.has_guarantee:
                 print(f"\n{_effects_table(crisis['options'])}")

@@ -2,22 +2,25 @@
 
 from __future__ import annotations
 
+import math
+from collections.abc import Iterator
 from functools import cache
 from typing import Any, NamedTuple
 
 import numpy as np
 
 from agents.reasoning.belief_view import expected_answer
+from analysis.one_run.history import History, Violation
 from ceasefire.game.core import SEARCHED, Game
 from ceasefire.game.orders import is_crisis
 from ceasefire.game.seated_run import SeatedRun
 from ceasefire.game.seats import Question
 from ceasefire.game.treaties import Doctrine, Regime, Treaty
 from environment.data import tables
-from environment.engine.compiled_scenario import RUSSIA
+from environment.engine.compiled_scenario import RUSSIA, World
 from environment.errors import BadInput
-from environment.log import Event
-from environment.parties import DECLINE, FORCE
+from environment.log import Event, Row, record
+from environment.narration.responses import FORCE, SUPPORT, Responses
 from environment.rules.draws import DAY, HOUR
 from environment.state import ATTACK
 from experiments.uncertainty.parameter_sets import BLOCK
@@ -76,7 +79,10 @@ def picked_replication(seed: int, number: int, model_version: int) -> int:
 
 def _meets_an_attack(game: Game) -> bool:
     """Return whether a game reaches a crisis, and the first one is no false alarm."""
-    return run_to_crisis(game) and _is_under_way(game.course.run.rows, game.course.asked[-1])
+    if not run_to_crisis(game):
+        return False
+    run, call = game.course.run, game.course.asked[-1]
+    return _reported_attack(run.rows, call, run.scenario.world) is not None
 
 
 def crises_decided(game: Game) -> list[Question]:
@@ -100,7 +106,7 @@ def situation(game: Game) -> dict[str, Any]:
     attacks = np.isin(rows["event"], STARTS) & (rows["level"] == ATTACK) & (rows["actor"] == RUSSIA)
     found: dict[str, Any] = {"attacks": (rows["time"][attacks] // DAY).tolist()}
     if decided := crises_decided(game):
-        found["aftermath"] = _aftermath(rows, decided[-1])
+        found["aftermath"] = _aftermath(rows, decided[-1], run.scenario.world)
         found["learned"] = list(_belief_after(game, decided[-1]))
     if outcomes:
         ending = [outcomes["ending"], outcomes["abrogated_by"] or "", bool(outcomes["war_after"])]
@@ -113,7 +119,7 @@ def situation(game: Game) -> dict[str, Any]:
         "day": call.time // DAY,
         "crisis": [tables.sectors()[call.seen["sector"]].name, hours_left, *odds],
         "belief": [round(responds, 2), round(fights, 2)],
-        "tiers": list(_earlier_tiers(rows, call)),
+        "tiers": list(_earlier_tiers(rows, call, run.scenario.world)),
     }
 
 
@@ -134,44 +140,48 @@ def _expected_of_attack(run: SeatedRun, call: Question, time: int) -> tuple[floa
     return expected_answer(run.leaders[RUSSIA], call.seen["tier"], True, time / HOUR, stance)
 
 
-def _earlier_tiers(rows: Any, call: Question) -> EarlierTiers:
+def _events(rows: Any) -> Iterator[dict[str, Any]]:
+    return (record(Row._make(row)) for row in rows.tolist())
+
+
+def _earlier_tiers(rows: Any, call: Question, world: World) -> EarlierTiers:
     """Read the first two tiers of a call's case from the event log up to the call."""
-    opened = rows[np.isin(rows["event"], (Event.TIER_OPENED, Event.TIER_CALLED_AGAIN))][-1]
-    case = rows[rows["case"] == opened["case"]]
-
-    def logged(event: Event, tier: int) -> Any:
-        return case[(case["event"] == event) & (case["tier"] == tier)]
-
+    number = rows["case"][np.isin(rows["event"], (Event.TIER_OPENED, Event.TIER_CALLED_AGAIN))][-1]
+    case = rows[rows["case"] == number]
+    tiers = Responses(_events(case), world).by_case[number]
+    delivered = {tier for tier, response in tiers.items() if response.delivered < math.inf}
+    statuses = list(tiers[2].latest.statuses.values()) if 2 in tiers else []
     since_breach = rows[rows["time"] >= call.time - call.seen["clock"] * HOUR]
     here = since_breach[since_breach["sector"] == call.seen["sector"]]
     defends = here["x"][here["event"] == Event.SELF_DEFENCE].any()
-    choices = dict(logged(Event.OPTION_CHOSEN, 2)[["actor", "x"]].tolist()).values()
     return EarlierTiers(
-        ukraine_acts=bool(defends or len(logged(Event.TIER_DELIVERED, 1))),
-        asked=len(choices),
-        responding=sum(choice != DECLINE for choice in choices),
-        fighting=sum(choice == FORCE for choice in choices),
-        has_arrived=bool(len(logged(Event.TIER_DELIVERED, 2))),
+        ukraine_acts=bool(defends or 1 in delivered),
+        asked=len(statuses),
+        responding=statuses.count(SUPPORT) + statuses.count(FORCE),
+        fighting=statuses.count(FORCE),
+        has_arrived=2 in delivered,
         exchanges=int((case["event"] == Event.EXCHANGE).sum()),
     )
 
 
-def _is_under_way(rows: Any, call: Question) -> bool:
-    """Return whether the major attack that a call reports is in fact going on."""
+def _reported_attack(rows: Any, call: Question, world: World) -> Violation | None:
+    """Return the major attack that a call reports, with its end if the log has one; None if none was going on."""
     here = (rows["actor"] == RUSSIA) & (rows["sector"] == call.seen["sector"])
-    earlier = rows[: call.place][(here & np.isin(rows["event"], STARTS + STOPS))[: call.place]]
-    return bool(len(earlier) and earlier[-1]["event"] in STARTS and earlier[-1]["level"] == ATTACK)
+    is_relevant = here & np.isin(rows["event"], STARTS + STOPS)
+    history = History(_events(rows[: call.place][is_relevant[: call.place]]), world)
+    attack = next((each for each in history.under_way.values() if each.level == ATTACK), None)
+    for event in _events(rows[call.place :][is_relevant[call.place :]]):
+        history.add(event)
+    return attack
 
 
-def _aftermath(rows: Any, call: Question) -> list[Any]:
+def _aftermath(rows: Any, call: Question, world: World) -> list[Any]:
     """Return what became of the attack behind a call, and how many hours after the order."""
-    if not _is_under_way(rows, call):
+    attack = _reported_attack(rows, call, world)
+    if attack is None:
         return ["absent", 0]
-    here = (rows["actor"] == RUSSIA) & (rows["sector"] == call.seen["sector"])
-    later = rows[call.place :][
-        ((here & np.isin(rows["event"], STOPS)) | (rows["event"] == Event.ENDING))[call.place :]
-    ]
-    if not len(later):
-        return ["continues", 0]
-    fates: dict[int, str] = {Event.HALTED: "halted", Event.VIOLATION_ENDS: "stopped"}
-    return [fates.get(later[0]["event"], "ending"), round((later[0]["time"] - call.time) / HOUR)]
+    if attack.end < math.inf:
+        return ["halted" if attack.halted else "stopped", round(attack.end - call.time / HOUR)]
+    if rows[-1]["event"] == Event.ENDING:
+        return ["ending", round((rows[-1]["time"] - call.time) / HOUR)]
+    return ["continues", 0]

@@ -139,12 +139,26 @@ def test_the_exercise_is_resumed_at_any_point_and_ends_with_lessons(tmp_path: Pa
     assert "Do you keep your word?" in play(tmp_path, f"{draft}sign\n", *resume).stdout
     last = " ".join(play(tmp_path, "decline\n" * 3, *resume, "--log", "log.jsonl").stdout.split())
     talks = TalksGame.load(tmp_path / resume[1])
-    assert talks.ceasefire == precomputed.lone_ceasefire(seed) and "because an order is decisive" in last
+    assert talks.ceasefire == precomputed.lone_ceasefire(seed) and "without looking at its ending" not in last
+    assert "Your cease-fire was picked" in last
     assert talks.game.choices[0] == "decline" and talks.game.outcomes and (tmp_path / "log.jsonl").exists()
     assert (
         "You promised support, and in a crisis you stayed out" in last
         and f"--seed {precomputed.firm_seed()} --firm" in last
     )
+
+
+@pytest.mark.slow
+def test_an_order_that_the_model_gave_is_not_told_as_the_players(tmp_path: Path) -> None:
+    talks = TalksGame(21, ceasefire=4)
+    talks.propose("current", "none", "600", "lifted", guarantee="support")
+    game = talks.sign()
+    talks.save(tmp_path / "signed.json")
+    assert "Do you keep your word?" in play(tmp_path, "", "--resume", "signed.json").stdout
+    game.delegate()
+    talks.save(tmp_path / "delegated.json")
+    done = play(tmp_path, "", "--resume", "delegated.json")
+    assert "You sent" not in done.stdout and "continue this one in Python" in done.stderr
 
 
 @pytest.mark.slow

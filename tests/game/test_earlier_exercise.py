@@ -55,7 +55,9 @@ class Invented(Facts):
         return list(TREATIES[-2:])
 
     def situation(self, play):
-        return {"day": 9, "ending": ["collapse", "", False]} if play.orders else {"day": 5, "crisis": []}
+        if not play.orders:
+            return {"day": 5, "crisis": []}
+        return {"day": 9, "aftermath": ["ending", 96], "ending": ["collapse", "", False]}
 
     def measures(self, regime, baseline=None):
         def values(each):

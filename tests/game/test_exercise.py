@@ -333,13 +333,13 @@ def notes_on_a_promise_of_support(exercise, seed):
 
 def test_more_expected_force_is_called_a_limit_after_a_broken_promise_in_version_11(released):
     beliefs, bluffs = notes_on_a_promise_of_support(released, seed=8)
-    assert [note == BROKEN_PROMISE for note in beliefs] == [True, False, False] and BROKEN_PROMISE in bluffs
+    assert [BROKEN_PROMISE in note for note in beliefs] == [True, False, False] and BROKEN_PROMISE in bluffs
 
 
-def test_a_broken_promise_is_said_to_raise_no_expectation_in_the_current_version(stored):
+def test_a_broken_promise_raises_no_expectation_of_force_in_the_current_version(stored):
     beliefs, bluffs = notes_on_a_promise_of_support(stored, seed=139)
-    assert ["never more than was promised" in note for note in beliefs] == [True, False, False]
-    assert BROKEN_PROMISE not in bluffs
+    assert not any(BROKEN_PROMISE in note for note in [*beliefs, bluffs])
+    assert "The share rose" not in beliefs[0] and "The share rose" in beliefs[2]
 
 
 @pytest.mark.parametrize(("version", "hours"), [(12, 18), (13, 18), (14, 36)])

@@ -92,44 +92,52 @@ def _outcome(facts: CeasefireFacts, play: Play) -> str:
     return f"{verb} on day {end['day']}, then direct war" if war_after else f"{verb} on day {end['day']}"
 
 
+def _outcomes(facts: CeasefireFacts, crisis: Play) -> dict[str, str]:
+    """Return what follows each order in the crisis that a play has reached, if the promise is kept afterwards."""
+    return {order: _outcome(facts, facts.finished(crisis.then(order))) for order in RESPONSES}
+
+
+def decisive_days(facts: CeasefireFacts, play: Play) -> list[str]:
+    """Return the days of a finished play on which another order would have changed whether the cease-fire lasted."""
+    lasts, days = _outcome(facts, play) == LASTS, []
+    for crisis, given in play.crises:
+        same_fate = [order for order, text in _outcomes(facts, crisis).items() if (text == LASTS) == lasts]
+        if given in same_fate and len(same_fate) < len(RESPONSES):  # without `given`, a later order decided
+            days.append(f"day {facts.situation(crisis)['day']}")
+    return days
+
+
 def replayed_orders(facts: CeasefireFacts, play: Play) -> content.Section:
     """Replay each crisis with each order on the player's own random numbers."""
     rows: list[content.Row] = []
     days_by_order: dict[str, list[str]] = {}
-    lasts, decisive_days = _outcome(facts, play) == LASTS, []
-    for number, given in enumerate(play.orders):
-        before = play._replace(orders=play.orders[:number])
-        day = facts.situation(before)["day"]
-        outcomes = {order: _outcome(facts, facts.finished(before.then(order))) for order in RESPONSES}
+    false_alarms = []
+    for crisis, given in play.crises:
+        day = facts.situation(crisis)["day"]
         days_by_order.setdefault(given, []).append(f"day {day}")
-        same_fate = [order for order in RESPONSES if (outcomes[order] == LASTS) == lasts]
-        if given in same_fate and len(same_fate) < len(RESPONSES):  # without `given`, a later order decided
-            decisive_days.append(f"day {day}")
-        outcomes[given] = _outcome(facts, play)
+        if facts.is_false_alarm(crisis):
+            false_alarms.append(f"day {day}")
         rows += [
             {
                 "mine": order == given,
                 "label": f"Day {day}: {ORDERS[order].lower()}",
                 "cells": [{"text": text}],
             }
-            for order, text in outcomes.items()
+            for order, text in (_outcomes(facts, crisis) | {given: _outcome(facts, play)}).items()
         ]
-    if not decisive_days:
-        title = "No single order decided whether the cease-fire lasted"
-    elif lasts:
-        title = (
-            f"Your choice on {listed(decisive_days)} mattered: another order would have ended the cease-fire"
-        )
-    else:
-        title = (
-            f"Your choice on {listed(decisive_days)} mattered: another order would have saved the cease-fire"
-        )
+    deeds = [f"{ORDERS_GIVEN[order]} on {listed(days)}." for order, days in days_by_order.items()]
+    if false_alarms:
+        deeds.append(f"No major attack was in fact under way on {listed(false_alarms, 'or')}.")
+    title = "No single order of yours decided whether the cease-fire lasted"
+    if decisive := decisive_days(facts, play):
+        verb = "ended" if _outcome(facts, play) == LASTS else "saved"
+        title = f"Your choice on {listed(decisive)} mattered: another order would have {verb} the cease-fire"
     return {
         "key": "orders",
         "step": "Your orders",
         "title": title,
         "text": [
-            " ".join(f"{ORDERS_GIVEN[order]} on {listed(days)}." for order, days in days_by_order.items()),
+            " ".join(deeds),
             "A replay is hindsight about one cease-fire.",
             "It does not show which order had the best odds. An order comes after an attack has begun, "
             "whereas a promise can also deter attacks and a return to war.",

@@ -208,11 +208,12 @@ class Ending(TypedDict):
 
 
 class Story(TypedDict):
-    """The part ``story``. It has either a crisis or an ending, and the days of the major attacks so far."""
+    """The part ``story``. It has either a crisis or an ending, and the days and the tally of major attacks."""
 
     day: int
     days: int
     attacks: list[int]
+    tally: str
     aftermath: str
     belief: NotRequired[Beliefs]
     crisis: Crisis | None

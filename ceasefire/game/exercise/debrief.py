@@ -6,7 +6,14 @@ from itertools import cycle
 
 from analysis.wording.limits import BROKEN_PROMISE
 from ceasefire.game.exercise import content, lessons
-from ceasefire.game.exercise.comparisons import SHOWN, level_words, ranked_rows, replayed_orders, survival_of
+from ceasefire.game.exercise.comparisons import (
+    SHOWN,
+    decisive_days,
+    level_words,
+    ranked_rows,
+    replayed_orders,
+    survival_of,
+)
 from ceasefire.game.exercise.facts import Facts, Figure, Play
 from ceasefire.game.exercise.figures import COST, LABELS, cell, runs_note
 from ceasefire.game.exercise.lessons import DOES, Habit
@@ -38,7 +45,7 @@ def debrief(facts: Facts, draft: Draft, play: Play, firm: bool) -> content.Debri
         lessons.treaty_lesson(facts, draft, signable),
     ]
     sections = [
-        _orders(facts, play),
+        orders_section(facts, play),
         _endings(facts, play),
         _habits(facts, draft, play),
         _guarantees(facts, draft, play.seed, firm),
@@ -53,23 +60,29 @@ def _share(figure: Figure) -> str:
     return cell("survival", figure)["text"]
 
 
-def _orders(facts: Facts, play: Play) -> content.Section:
+def _why_picked(facts: Facts, play: Play) -> str:
+    """Say how the cease-fire was picked, in agreement with what the player's own orders decided."""
+    if not facts.pick(play).is_decisive:
+        return "Your cease-fire was picked only because it reaches a crisis, without looking at its ending."
+    if decisive_days(facts, play):
+        return "Your cease-fire was picked because one order can decide whether it lasts."
+    if missed := decisive_days(facts, facts.finished(play._replace(orders=()))):
+        departure = next(crisis for crisis, order in play.crises if order != play.regime.doctrine.major)
+        return (
+            f"Your cease-fire was picked because the order on {missed[0]} would have decided it, had you kept your "
+            f"word until then. You did otherwise on day {facts.situation(departure)['day']}, and events took another "
+            "course."
+        )
+    return "Your cease-fire was picked for a course of events that your game did not take."
+
+
+def orders_section(facts: Facts, play: Play) -> content.Section:
     """Replay the player's orders beside their average results, and say how the cease-fire was picked."""
     survey, section = facts.survey(play.regime), replayed_orders(facts, play)
-    if facts.pick(play).is_decisive:
-        picked = [
-            "Your cease-fire was picked because an order is decisive in it: for a player who otherwise keeps the "
-            "promise, one changed order changes whether it lasts."
-        ]
-    else:
-        picked = [
-            "Your cease-fire was picked only because it reaches a crisis, without looking at its ending.",
-            "Other games get one in which an order is decisive: it changes whether the cease-fire lasts.",
-        ]
     decisive = Figure(*survey["shares"]["decisive"])
     rarity = (
         f"Of {survey['ceasefires']} cease-fires under your treaty that were chosen at random, "
-        f"{_share(decisive) if decisive.value else 'none'} had a decisive order."
+        f"{_share(decisive) if decisive.value else 'none'} had an order that decided whether they lasted."
     )
     for row, order in zip(section["rows"], cycle(RESPONSES)):
         row["cells"] += [cell(measure, Figure(*survey["levels"][order][measure])) for measure in AVERAGES]
@@ -83,7 +96,7 @@ def _orders(facts: Facts, play: Play) -> content.Section:
     deeds, *hindsight = section["text"]
     return {
         **section,
-        "text": [deeds, *picked, rarity, *hindsight],
+        "text": [deeds, _why_picked(facts, play), rarity, *hindsight],
         "heads": [*section["heads"], *AVERAGES.values()],
         "note": " ".join(notes),
     }

@@ -51,6 +51,18 @@ class Play(NamedTuple):
         return self._replace(orders=(*self.orders, order))
 
     @property
+    def before(self) -> Play:
+        """The play in the crisis of its last order."""
+        return self._replace(orders=self.orders[:-1])
+
+    @property
+    def crises(self) -> list[tuple[Play, str]]:
+        """The play in each of its past crises, with the order that was given."""
+        return [
+            (self._replace(orders=self.orders[:number]), order) for number, order in enumerate(self.orders)
+        ]
+
+    @property
     def path(self) -> str:
         """The play as the end of a part's path."""
         orders = response_digits(self.orders) or "-"
@@ -138,6 +150,11 @@ class CeasefireFacts(ABC):
         """The mean time from a partner's decision to its arrival in this model version."""
         return sum(float(_defaults(self.model_version)[key]) for key in UNDERLYING[ARRIVAL])
 
+    @property
+    def collapse_days(self) -> int:
+        """The days for which a major attack must go on to end the cease-fire in this model version."""
+        return round(float(_defaults(self.model_version)["endings.collapse_hours"]) / 24)
+
     def _cached(self, name: str, simulate: Callable[[], Any]) -> Any:
         if name not in self.known:
             if self.before_simulating:
@@ -181,6 +198,10 @@ class CeasefireFacts(ABC):
         name = f"story {play.seed}/{replication}/{_name(play.regime)}/{response_digits(play.orders)}"
         found: dict[str, Any] = self._cached(name, simulate)
         return found
+
+    def is_false_alarm(self, play: Play) -> bool:
+        """Return whether no major attack is under way in the crisis that a play has reached."""
+        return bool(self.situation(play.then(play.regime.doctrine.major))["aftermath"][0] == "absent")
 
     def finished(self, play: Play) -> Play:
         """Return a play that is continued to its ending with every further promise kept."""

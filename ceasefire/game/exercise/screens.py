@@ -95,8 +95,8 @@ def opening() -> content.Opening:
             }
             for key, issue in DRAFT_ISSUES.items()
         ],
-        "signed": "Your promise is now carried out for you. You give an order only when a major attack goes on, and "
-        f"at most {MOST_CRISES} times. Attacks that end quickly never reach you.",
+        "signed": "Your promise is now carried out for you, as long as Ukraine largely complies too. You give an order "
+        f"only when monitors report that a major attack goes on, and at most {MOST_CRISES} times.",
         "again": {
             "stakes": "Play a new seed, with other hidden stakes",
             "talks": "Try these talks again",

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import Verdict, verdict_of
-from analysis.wording.limits import BROKEN_PROMISE
-from ceasefire.game.crises import LEARNING_DAYS, Belief, EarlierTiers
+from ceasefire.game.crises import MOST_CRISES, EarlierTiers
 from ceasefire.game.exercise import content
+from ceasefire.game.exercise.expectations import expectations
 from ceasefire.game.exercise.facts import CeasefireFacts, Facts, Figure, Play
 from ceasefire.game.exercise.figures import cell, small_amount
 from ceasefire.game.order_effects import Survey
 from ceasefire.game.treaties import DAYS, RESPONSES
-from environment.support.formatting import counted, format_percent, format_points
+from environment.support.formatting import counted, format_points
 
 MAJOR = ("Stay out", "Send arms and impose sanctions", "Also strike the attacking forces")
 PROMISES = dict(zip(RESPONSES, ("to stay out", "support", "force"), strict=True))
@@ -22,24 +22,20 @@ FATES = {
     "halted": "The attack was halted {when}.",
     "stopped": "Russia called off the attack {when}.",
     "ending": "The attack was still going on when the cease-fire ended, {when}.",
+    "outlasts": "The attack was still going on when the three years were over, {when}.",
     "continues": "The attack goes on.",
     "absent": "No major attack was in fact under way: the monitors' report was wrong or out of date.",
 }
 ENDINGS = {
-    "survived": (
-        "The cease-fire has lasted three years",
-        "It is still in force, which does not mean that it was quiet.",
-    ),
-    "collapse": ("The cease-fire collapses", "A major attack was not stopped in time, and the war resumes."),
-    "abrogation": (
-        "{side} renounces the cease-fire",
-        "It has weighed a new war against the peace and the response that it expects, and chosen war. What war was "
-        "worth to it was hidden from you.",
-    ),
-    "direct_war": (
-        "Direct war begins",
-        "An exchange of fire between Western and Russian forces has become a war.",
-    ),
+    "survived": "The cease-fire has lasted three years",
+    "collapse": "The cease-fire collapses",
+    "abrogation": "{side} renounces the cease-fire",
+    "direct_war": "Direct war begins",
+}
+RENUNCIATIONS = {
+    "Russia": "Russia has weighed a new war against the peace and the response that it expects, and chosen war. What "
+    "war was worth to it was hidden from you.",
+    "Ukraine": "Ukraine has weighed the peace against the violence that it expects to go unanswered, and chosen war.",
 }
 ORDERS = dict(zip(RESPONSES, ("Stay out", "Support", "Force"), strict=True))
 ORDER_CAVEATS = {
@@ -64,20 +60,18 @@ def order_caveat(facts: CeasefireFacts, guarantee: str) -> str:
 
 def story_with(facts: CeasefireFacts, play: Play, crisis: content.Crisis | None) -> content.Story:
     """Return what followed a play's last order, with the given crisis or else the ending."""
-    now, aftermath = facts.situation(play), ""
-    if not play.orders and "ending" in now:
-        aftermath = "No crisis called for your order."
-    if play.orders:
-        fate, hours = now["aftermath"]
-        when = f"{counted(hours, 'hour')} later" if hours else "within the hour"
-        aftermath = f"{ORDERS_GIVEN[play.orders[-1]]}. {FATES[fate].format(when=when)}"
+    now = facts.situation(play)
+    attacks, noun = now["attacks"], "major attack"
+    if crisis:  # counting the reported attack would reveal whether it is real
+        attacks, noun = attacks if facts.is_false_alarm(play) else attacks[:-1], "other major attack"
     return {
         "day": now["day"],
         "days": DAYS,
-        "attacks": now["attacks"],
-        "aftermath": aftermath,
+        "attacks": attacks,
+        "tally": f"{counted(len(attacks), noun)} so far" if attacks else f"no {noun} so far",
+        "aftermath": _aftermath(facts, play),
         "crisis": crisis,
-        "ending": _ending(now["day"], *now["ending"]) if "ending" in now else None,
+        "ending": None if crisis else _ending(facts, play),
     }
 
 
@@ -85,58 +79,19 @@ def story(facts: Facts, play: Play) -> content.Story:
     """Return what followed a play's last order, what Russia made of it, and the next crisis or the ending."""
     found = story_with(facts, play, _crisis(facts, play) if "crisis" in facts.situation(play) else None)
     if play.orders:
-        found["belief"] = _belief(facts, play)
+        found["belief"] = expectations(facts, play)
     return found
 
 
-def _belief(facts: Facts, play: Play) -> content.Beliefs:
-    earlier, now = facts.situation(play._replace(orders=play.orders[:-1])), facts.situation(play)
-    before, after = Belief(*earlier["belief"]), Belief(*now["learned"])
-    labels = (
-        "chance of a joint response to a major attack",
-        "share of the responding forces that will fight",
-    )
-    day = min(earlier["day"] + LEARNING_DAYS, now["day"])
-    is_broken = RESPONSES.index(play.orders[-1]) < RESPONSES.index(play.regime.doctrine.major)
-    if facts.learns_reputation:
-        memory = "All that the partners do adds to their reputation with Russia, which does not fade."
-    else:
-        memory = "Its memory fades with time."
-    if before == after:
-        note = "Russia learns only from what it sees arrive or fail to arrive, and has seen nothing to change its mind."
-    elif is_broken and facts.caps_force:
-        note = (
-            "Once Russia sees a promise broken, it expects what partners do without one, but never more than was "
-            f"promised. It also learns from the forces that it sees fight. {memory}"
-        )
-    elif is_broken and after.fights > before.fights:
-        note = BROKEN_PROMISE
-    elif is_broken:
-        note = (
-            "Once Russia sees a promise broken, it expects what partners do without one: they often stay out, but "
-            f"some of those who come will fight. {memory}"
-        )
-    elif play.orders[-1] != "decline" and after[0] < before[0]:
-        note = (
-            "In the model, Russia counts a response only if enough of all the partners' strength arrives in time. "
-            f"If you act alone or late, it can therefore expect less than before. {memory}"
-        )
-    else:
-        note = f"Russia learns from what it sees arrive. {memory}"
-    return {
-        "title": f"What Russia expects after your order (day {day})",
-        "gauges": [
-            {"value": _movement(old, new), "share": new, "label": label}
-            for old, new, label in zip(before, after, labels, strict=True)
-        ],
-        "note": note,
-    }
-
-
-def _movement(old: float, new: float) -> str:
-    if old == new:
-        return f"Still {format_percent(new)}"
-    return f"{'Up' if new > old else 'Down'} from {format_percent(old)} to {format_percent(new)}"
+def _aftermath(facts: CeasefireFacts, play: Play) -> str:
+    now = facts.situation(play)
+    if not play.orders:
+        return "No crisis called for your order." if "ending" in now else ""
+    fate, hours = now["aftermath"]
+    if fate == "ending" and now["ending"][0] == "survived":
+        fate = "outlasts"
+    when = f"{counted(hours, 'hour')} later" if hours else "within the hour"
+    return f"{ORDERS_GIVEN[play.orders[-1]]}. {FATES[fate].format(when=when)}"
 
 
 def _crisis(facts: Facts, play: Play) -> content.Crisis:
@@ -144,7 +99,7 @@ def _crisis(facts: Facts, play: Play) -> content.Crisis:
     sector, hours_left = now["crisis"][:2]
     report = f"Monitors report a major attack in the {sector} sector."
     if hours_left is not None:
-        report += f" Unless it ends within {counted(hours_left, 'hour')}, the cease-fire collapses."
+        report += f" If they are right, it must end within {counted(hours_left, 'hour')}, or the cease-fire collapses."
     return {
         "step": f"Day {now['day']}",
         "title": f"You promised {PROMISES[promise]}. Do you keep your word?",
@@ -190,7 +145,7 @@ def _earlier_tiers(tiers: EarlierTiers, promise: str) -> str:
             f"{tiers.fighting or 'none'} of them with combat forces."
         )
         said.append(
-            "Their help has arrived." if tiers.has_arrived else "Too little of their help has arrived so far."
+            f"The minimum of help that the plan requires has {'arrived' if tiers.has_arrived else 'not yet arrived'}."
         )
     if tiers.exchanges:
         said.append("Western and Russian forces have already exchanged fire.")
@@ -221,8 +176,50 @@ def _effects(survey: Survey, order: str, promise: str) -> list[content.Effect]:
     return effects
 
 
-def _ending(day: int, kind: str, side: str, war_after: bool) -> content.Ending:
-    title, text = ENDINGS[kind]
+def _ending(facts: CeasefireFacts, play: Play) -> content.Ending:
+    """Return how a play's cease-fire has ended, and why."""
+    now = facts.situation(play)
+    kind, side, war_after = now["ending"]
+    if kind == "collapse":
+        text = _collapse(facts, play)
+    elif kind == "direct_war":
+        text = _direct_war(facts, play)
+    elif kind == "abrogation":
+        text = RENUNCIATIONS[side]
+    else:
+        text = "It is still in force, which does not mean that it was quiet."
     if war_after:
-        text += " As your promise is carried out, Western forces are drawn into direct war with Russia."
-    return {"kind": kind, "step": f"Day {day}", "title": title.format(side=side), "text": text}
+        text += " Western and Russian forces then exchange fire, and this becomes a direct war."
+    return {"kind": kind, "step": f"Day {now['day']}", "title": ENDINGS[kind].format(side=side), "text": text}
+
+
+def _collapse(facts: CeasefireFacts, play: Play) -> str:
+    """Name the attack that has ended the cease-fire, which need not be that of the last order."""
+    now, last = facts.situation(play), facts.situation(play.before)
+    began = now["day"] - facts.collapse_days
+    result = f"was not stopped within {counted(facts.collapse_days, 'day')}, and the war resumes."
+    if not play.orders:
+        return f"A major attack that began on day {began} {result}"
+    sector, hours_left = last["crisis"][:2]
+    if now["aftermath"] == ["ending", hours_left]:
+        return f"The major attack that began on day {began} in the {sector} sector {result}"
+    text = f"A separate major attack, which began on day {began}, {result}"
+    if began <= last["day"]:
+        return text
+    if len(play.orders) == MOST_CRISES:
+        return (
+            f"{text} It did not come before you, because the exercise asks for at most {MOST_CRISES} orders."
+        )
+    return f"{text} It brought no new call for your order."
+
+
+def _direct_war(facts: CeasefireFacts, play: Play) -> str:
+    """Say whether the fatal exchange of fire came during the attack of the last order."""
+    fate, _ = facts.situation(play).get("aftermath", ["absent", 0])
+    if fate == "ending":
+        occasion = "While the attack went on"
+    elif fate == "absent":
+        occasion = "During a Russian violation"
+    else:
+        occasion = "During another Russian violation"
+    return f"{occasion}, Western and Russian forces exchanged fire, and the exchange has become a war."

@@ -31,13 +31,12 @@ export function comparison({ heads, rows }) {
 
 export const gauge = ({ value, share, label }) => box("gauge", make("strong", {}, value), bar(share), make("span", {}, label));
 
-export function timeline({ day, days, attacks }) {
+export function timeline({ day, days, attacks, tally }) {
   const x = (when) => `${100 * when / days}%`;
-  const count = `${attacks.length} major attack${attacks.length === 1 ? "" : "s"} by day ${day}`;
-  return shape("svg", { class: "fig timeline", height: 50, role: "img", "aria-label": count },
+  return shape("svg", { class: "fig timeline", height: 50, role: "img", "aria-label": tally },
     shape("rect", { y: 8, width: "100%", height: 10, class: "q f pale" }), shape("rect", { y: 8, width: x(day), height: 10, class: "pa f" }),
     ...attacks.map((when) => shape("rect", { x: x(when), width: 3, height: 26, class: "ru f halo" })),
-    ...[["Signing", 0, "start", "q"], [count, "50%", "middle", "ru"], ["Three years", "100%", "end", "q"]]
+    ...[["Signing", 0, "start", "q"], [capital(tally), "50%", "middle", "ru"], ["Three years", "100%", "end", "q"]]
       .map(([words, at, anchor, colour]) => shape("text", { x: at, y: 44, "text-anchor": anchor, class: `s ${colour}` }, words)));
 }
 

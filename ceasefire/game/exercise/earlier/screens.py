@@ -139,12 +139,12 @@ def _crisis(
     ]
     if hours_left is not None:
         share = round(hours_left / float(usual["endings.collapse_hours"]), 2)
-        label = "until the cease-fire collapses, unless the attack ends"
+        label = "until the cease-fire collapses, if the attack is real and goes on"
         gauges.insert(0, {"value": f"{hours_left} h", "share": share, "label": label})
     return {
         "step": f"Day {day}",
         "title": f"You promised {PROMISES[promise]}. Do you keep your word?",
-        "text": [f"Monitors report a major attack in the {sector} sector, which has not been halted."],
+        "text": [f"Monitors report that a major attack is going on in the {sector} sector."],
         "gauges": gauges,
         "options": [
             {"name": name, "label": name.capitalize(), "text": text, "promised": name == promise}
