@@ -1,4 +1,4 @@
-"""Version 1 of the exercise, which old saves and links use: its cards, its paths and its lessons."""
+"""Version 1 of the exercise, which old saves and links use: its paths and its lessons."""
 
 from __future__ import annotations
 
@@ -9,22 +9,9 @@ import pytest
 from ceasefire import BadInput
 from ceasefire.game.exercise.earlier.debrief import debrief, dominant
 from ceasefire.game.exercise.earlier.facts import Facts
-from ceasefire.game.exercise.facts import Figure, Play, draft_digits
+from ceasefire.game.exercise.facts import Figure, Play
 from ceasefire.game.exercise.parts import Exercise
 from ceasefire.game.treaties import RESPONSES, TREATIES, Doctrine, Regime
-
-
-def test_a_card_shows_a_gain_of_zero_or_more_exactly_where_its_side_accepts():
-    exercise = Exercise()
-    replies = exercise.part("talks/firm/2")["rounds"][0]["replies"]
-    for side, card in enumerate(exercise.part("cards/firm/2")["cards"][:2]):
-        cells = {
-            f"{row[0]}, {head}": text
-            for row in card["rows"]
-            for head, text in zip(card["heads"], row, strict=True)
-        }
-        shown = [cells[treaty.words][0] in "+0" for treaty in TREATIES]
-        assert shown == [replies[draft_digits(treaty)]["sides"][side]["accepts"] for treaty in TREATIES]
 
 
 @pytest.mark.parametrize(

@@ -103,7 +103,6 @@ def opening() -> content.Opening:
             "doctrine": "Try another doctrine",
             "ceasefire": "Live through another cease-fire under this treaty",
             "firm": "Play against a firm Russia",
-            "flexible": "Play against a flexible Russia",
         },
     }
 

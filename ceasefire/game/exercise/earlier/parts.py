@@ -2,7 +2,6 @@
 
 - ``opening``: the introduction, the brief and the issues.
 - ``talks/RUSSIA/SEED``: the replies to every draft, and the hidden stakes.
-- ``cards/RUSSIA/SEED``: the role cards of a class.
 - ``doctrine/DRAFT``: the doctrines under a treaty, with their estimates.
 - ``story/SEED/CEASEFIRE/DRAFT/DOCTRINE/ORDERS``: the next crisis, or the ending.
 - ``debrief/RUSSIA/SEED/CEASEFIRE/DRAFT/DOCTRINE/ORDERS``: the debrief after an ending.
@@ -17,7 +16,6 @@ import re
 
 from ceasefire.game.crises import MOST_CRISES
 from ceasefire.game.exercise.earlier import screens
-from ceasefire.game.exercise.earlier.cards import cards
 from ceasefire.game.exercise.earlier.debrief import debrief
 from ceasefire.game.exercise.earlier.facts import Facts
 from ceasefire.game.exercise.facts import RUSSIAS, Play, responses_of
@@ -31,7 +29,6 @@ _PLAY = rf"(?P<ceasefire>[12])/(?P<draft>[012]{{4}})/(?P<doctrine>[012]{{2}})/(?
 PATHS = {
     "opening": "",
     "talks": f"/{_STAKES}",
-    "cards": f"/{_STAKES}",
     "doctrine": "/(?P<draft>[012]{4})",
     "story": f"/(?P<seed>[0-9]{{1,20}})/{_PLAY}",
     "debrief": f"/{_STAKES}/{_PLAY}",
@@ -47,8 +44,8 @@ def part(facts: Facts, path: str) -> Part:
     seed, firm = whole_number("seed", int(given.get("seed", 0)), 64), RUSSIAS[given.get("russia", "flexible")]
     if kind == "opening":
         return screens.opening()
-    if kind in ("talks", "cards"):
-        return (screens.talks if kind == "talks" else cards)(facts, seed, firm)
+    if kind == "talks":
+        return screens.talks(facts, seed, firm)
     treaty = TREATIES[int(given["draft"], len(RESPONSES))]
     if kind == "doctrine":
         return screens.doctrine(facts, treaty)
