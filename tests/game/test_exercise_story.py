@@ -1,4 +1,4 @@
-"""The exercise's words agree with its cease-fires. They are inferred from stored numbers, and checked against the runs."""
+"""The words of the exercise, which are inferred from stored numbers, agree with its simulated cease-fires."""
 
 from __future__ import annotations
 
