@@ -5,12 +5,13 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 from urllib.parse import quote
+from xml.etree import ElementTree
 
 import pytest
 
 from experiments.uncertainty.parameter_sets import set_index
 from experiments.versioning.identity import SEMANTICS
-from tests.support.browsers import PATIENCE, open_page, visit
+from tests.support.browsers import PATIENCE, downloaded, open_page, visit
 from tests.support.page_server import Served
 from tests.support.tiers import long_except
 
@@ -96,6 +97,15 @@ def test_a_link_to_a_rerun_opens_from_an_export(context: BrowserContext, exporte
     assert not unstored.is_visible("#play") and "Try again" not in unstored.inner_text("#which")
     unstored.get_by_role("button", name="Watch a precomputed cease-fire").click()
     unstored.wait_for_selector("#what:not(:empty)")
+
+
+def test_a_downloaded_replay_says_how_far_it_is_drawn_and_claims_no_tiers_that_it_lacks(
+    context: BrowserContext, served: Served
+) -> None:
+    page = open_page(context.new_page(), f"{served.address}#response=snapback&at=stage")
+    page.locator("#hour").press("Home")
+    text = " ".join(ElementTree.fromstring(downloaded(page, "SVG of the chart: replay")).itertext())
+    assert "drawn up to day 0, 00:00." in text and "snapback" in text and "the plan’s three" not in text
 
 
 def test_the_keyboard_plays_and_steps_through_events(opened: Page) -> None:

@@ -86,7 +86,8 @@ export function replay(view, { remember, follow }) {
     const custom = isVisitorsCase ? "Simulated under your assumptions" : `${view.text ? `Your own framework, “${run.title}”` : run.title}${run.assumed ? `, assuming that ${run.assumed}` : ""}`;
     const rerun = isUsual({ ...view, settings: {}, fixed_parameters: false }) ? `The same cease-fire if ${run.changed}` : `The same cease-fire if ${run.changed}. ${custom}`;
     const words = run.changed ? rerun : usual() ? "With the plan" : custom;
-    const picked = view.seed === OPENING.seed && view.replication === OPENING.replication ? "It was picked to show the plan’s three tiers, and is not typical." : "";
+    const whyPicked = usual() ? "It was picked to show the plan’s three tiers, and is not typical." : "Its random numbers were picked to show the three tiers of the default plan.";
+    const picked = view.seed === OPENING.seed && view.replication === OPENING.replication ? whyPicked : "";
     const fate = run.ending === "survived" ? `lasts all ${run.horizon} days` : `${ENDS[run.ending][0]} on day ${Math.floor(run.end / 24)}`;
     $("#stage-title").textContent = `Hour by hour: a simulated cease-fire that ${fate}`;
     $("#which").textContent = [`${words} (seed ${run.seed}, replication ${run.replication}, ${model}).`, isVisitorsCase && !usual() ? chosen : "", picked, ...(run.caveats ?? [])].join(" ");
@@ -161,7 +162,7 @@ export function replay(view, { remember, follow }) {
   }
   $("#log").after(downloads("replay", () => ({
     title: $("#stage-title").textContent,
-    note: `Each bar is a violation; taller bars are more severe. ${$("#which").textContent}`,
+    note: `Each bar is a violation; taller bars are more severe. They are drawn up to ${$("#when").textContent.toLowerCase()} ${$("#which").textContent}`,
     charts: [$("#chart")],
     rows: [["side", "sector", "level", "from_hour", "to_hour"], ...(run?.spells ?? []).flatMap(({ side, sector, steps, to }) => (
       steps.map(([from, level], k) => [side, sector, level, from, steps[k + 1]?.[0] ?? to ?? run.end])))],
