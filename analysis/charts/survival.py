@@ -29,6 +29,8 @@ ENDINGS = dict(zip(CAUSES, (PURPLE, BLACK, Colour.HARM), strict=True))
 HATCHES = dict(zip(CAUSES, ("", "....", "////"), strict=True))
 MOST_CURVES = 9
 """Maximum number of survival curves that can be told apart."""
+MOST_RATIOS = 40
+"""Maximum number of arms in a forest plot."""
 MOST_BANDS = 4
 """Maximum number of curves that get confidence bands. More bands would hide each other."""
 WIDTH, CAPTION_WIDTH = 7.4, 118
@@ -167,7 +169,7 @@ def draw_hazards(table: pd.DataFrame, caption: str) -> dict[str, bytes]:
     known = table[table["ratio"].notna()]
     causes = [cause for cause in ("any", *CAUSES) if cause in set(known["cause"])]
     labels = list(dict.fromkeys(table["arm"]))
-    if not causes or len(labels) > 40:
+    if not causes or len(labels) > MOST_RATIOS:
         return {}
     low, high = _ends(known)
     with house_style():

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property, partial
 from pathlib import Path
@@ -22,6 +22,7 @@ from analysis.answers.tidy import factors, selections, unpacked
 from analysis.answers.totals import explain_total
 from analysis.charts.picture import Picture as Picture
 from analysis.estimation.effects.deterrence import as_improvements
+from analysis.estimation.effects.panel import MOST_JOINT
 from analysis.estimation.estimate_table import CHANGES, FIRST_CASE, UKRAINE_ALONE
 from analysis.estimation.estimates import CONFIDENCE, Estimate
 from analysis.estimation.quantities import RELATIVE_QUANTITIES
@@ -29,7 +30,6 @@ from analysis.estimation.survival.curves import (
     incidence_by_arm,
     survival_by_arm,
 )
-from analysis.estimation.survival.hazards import hazard_table
 from analysis.estimation.vocabulary import Selection, look_up, vocabulary
 from analysis.results.experiment_results import ExperimentResults
 from analysis.results.exports.chosen_columns import with_estimates
@@ -591,26 +591,37 @@ class Results(EffectAnalyses, SurvivalAnalyses, ExperimentResults):
         >>> results.figure("front")
         Picture(front.svg, front.png, front.pdf)
         """
-        from analysis.charts.survival import draw_endings, draw_hazards, draw_survival
+        from analysis.charts.survival import (
+            MOST_CURVES,
+            MOST_PANELS,
+            MOST_RATIOS,
+            draw_endings,
+            draw_hazards,
+            draw_survival,
+        )
 
-        makers: dict[str, Callable[[str], dict[str, bytes]]] = {
-            "estimates": lambda caption: self.figure_files(),
-            "endings": lambda caption: draw_endings(
-                incidence_by_arm(self._titled_arms, self.horizon), self._arms_note + caption
-            ),
-            "survival": lambda caption: draw_survival(
-                survival_by_arm(self._titled_arms), self._arms_note + caption
-            ),
-            "hazards": lambda caption: draw_hazards(
-                hazard_table(self._titled_arms, self.horizon), self._arms_note + caption
-            ),
-            "front": lambda caption: self._draw_front(self._outcome(outcome), caption),
+        if name not in FIGURES:
+            raise BadInput("figure", name, ", ".join(FIGURES), nearest=nearest(name, FIGURES))
+        caption = self.caption(self._outcome(outcome if name == "front" else None))
+        if name == "estimates":
+            return Picture(self.figure_files())
+        most_points = {
+            "endings": MOST_PANELS,
+            "survival": MOST_CURVES,
+            "hazards": MOST_RATIOS,
+            "front": MOST_JOINT,
         }
-        if name not in makers:
-            raise BadInput("figure", name, ", ".join(makers), nearest=nearest(name, FIGURES))
-        caption_outcome = self._outcome(outcome if name == "front" else None)
-        draw = makers[name]
-        return Picture(draw(self.caption(caption_outcome)))
+        if len(self.panel()) > most_points[name]:
+            return Picture({})
+        if name == "front":
+            return Picture(self._draw_front(self._outcome(outcome), caption))
+        caption = self._arms_note + caption
+        if name == "hazards":
+            return Picture(draw_hazards(self._titled(self._hazards), caption))
+        runs = self._titled(self._arms)
+        if name == "endings":
+            return Picture(draw_endings(incidence_by_arm(runs, self.horizon), caption))
+        return Picture(draw_survival(survival_by_arm(runs), caption))
 
     def _draw_front(self, outcome: str, caption: str) -> dict[str, bytes]:
         from analysis.charts.front import draw_front

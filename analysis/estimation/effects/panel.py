@@ -43,6 +43,8 @@ IDENTITY_COLUMNS = (
     PARAMETER_SET, BLOCK_COLUMN,
 )  # fmt: skip
 """The columns that identify a run or record its status, and so are not outcomes."""
+MOST_JOINT = 500
+"""Maximum number of design points for an analysis that relates each of them to every other."""
 
 
 @dataclass(frozen=True)
@@ -82,6 +84,11 @@ class Panel:
     def size(self) -> int:
         """The number of paired replications at each design point."""
         return len(self.replications)
+
+    def check_joint(self, analysis: str) -> None:
+        """Raise `BadInput` if there are too many design points for an analysis of all their pairs."""
+        if len(self) > MOST_JOINT:
+            raise BadInput("design points", len(self), f"at most {MOST_JOINT} for {analysis}")
 
 
 def outcomes_in(runs: pd.DataFrame, parameters: Sequence[str]) -> list[str]:

@@ -13,15 +13,18 @@ set. A framework may lower the rate of collapse and still raise the share that e
 from __future__ import annotations
 
 import math
-import warnings
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from functools import partial
+from itertools import product
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
 import pandas as pd
+from scipy import special
 
-from analysis.estimation.arms import blocks_of
+from analysis.estimation.arms import blocks_of, select_runs
 from analysis.estimation.estimates import CONFIDENCE, SEEN, Blocks, Floats, too_few_blocks
 from analysis.estimation.survival.curves import CAUSES
 from environment.errors import BadInput
@@ -29,11 +32,15 @@ from environment.errors import BadInput
 if TYPE_CHECKING:
     from numpy.typing import NDArray
 
+    from analysis.estimation.arms import Runs
+
 ANY = "any"
 """The cause that stands for any ending."""
 KINDS = ("cause-specific", "subdistribution")
 MOST_ROWS = 12_000
-"""Maximum number of runs in one Cox fit, taken from each arm's first replications. Larger fits take a minute."""
+"""Maximum number of runs in one Cox fit, taken from each arm's first replications."""
+MOST_STEPS, LEAST_STEP = 100, 1e-8
+"""The limit on the steps of a fit, and the change in a log ratio at which it has converged."""
 LEAST_ERROR = 1e-7
 """The standard error of a log ratio below which it only shows that all clusters are alike."""
 
@@ -65,7 +72,7 @@ class SurvivalRecords:
 
 
 def survival_records(
-    runs: pd.DataFrame, arms: Sequence[str], cause: str, kind: str, horizon: float
+    runs: Runs, arms: Sequence[str], cause: str, kind: str, horizon: float
 ) -> SurvivalRecords:
     """Prepare the runs of some arms for a Cox regression on one cause of ending.
 
@@ -85,18 +92,16 @@ def survival_records(
         raise BadInput("cause", cause, ", ".join((*CAUSES, ANY)))
     if kind not in KINDS:
         raise BadInput("kind", kind, " or ".join(KINDS))
-    rows = runs[runs["arm"].isin(list(arms))]
-    limit = MOST_ROWS // len(arms)
-    numbers = np.sort(rows["replication"].unique())[:limit]
-    rows = rows[rows["replication"].isin(numbers)]
-    ending = rows["ending"].to_numpy(object)
+    place = {name: number for number, name in enumerate(arms)}
+    arm = np.array([place.get(name, -1) for name in np.asarray(runs["arm"])], np.int64)
+    ending = np.asarray(runs["ending"], object)
     ended = np.isin(ending, CAUSES) if cause == ANY else ending == cause
-    days = rows["days_survived"].to_numpy(float).copy()
+    days = np.array(runs["days_survived"], float)
     if kind == "subdistribution":
         days[np.isin(ending, CAUSES) & ~ended] = horizon
-    place = {name: number for number, name in enumerate(arms)}
-    arm = np.array([place[str(name)] for name in rows["arm"]], np.int64)
-    return SurvivalRecords(days, ended, arm, rows["replication"].to_numpy(np.int64), blocks_of(rows))
+    data = SurvivalRecords(days, ended, arm, np.asarray(runs["replication"], np.int64), blocks_of(runs))
+    data = data.some(arm >= 0)
+    return data.some(np.isin(data.replication, np.unique(data.replication)[: MOST_ROWS // len(arms)]))
 
 
 def hazard_ratios(
@@ -123,6 +128,12 @@ def hazard_ratios(
         NaN if the reference has no such ending, or if the fit has no maximum or does not converge. A fitted ratio has
         no interval if an arm has fewer than `SEEN` endings.
     """
+    return pd.DataFrame(_ratio_rows(runs, arms, cause, kind, horizon))
+
+
+def _ratio_rows(
+    runs: Runs, arms: Sequence[str], cause: str, kind: str, horizon: float
+) -> list[dict[str, Any]]:
     data = survival_records(runs, arms, cause, kind, horizon)
     counts = np.bincount(data.arm[data.ended], minlength=len(arms))
     sizes = np.bincount(data.arm, minlength=len(arms))
@@ -146,7 +157,7 @@ def hazard_ratios(
             | nothing
             | {"ended": int(counts[k]), "ended_reference": int(counts[0]), "runs": int(sizes[k])}
         )
-    return pd.DataFrame(rows)
+    return rows
 
 
 def _same(data: SurvivalRecords, k: int) -> bool:
@@ -170,43 +181,84 @@ def _has_maximum(data: SurvivalRecords, k: int) -> bool:
     return _ends_beside(data, 0, k) and _ends_beside(data, k, 0)
 
 
+class CoxFit(NamedTuple):
+    """The k log hazard ratios of a Cox model, and the (k, k) inverse of its information."""
+
+    params: Floats
+    inverse: Floats
+
+
+class RiskSets:
+    """Who is at risk at the end of each run, given its days and its row of a 0-1 design with one column per arm.
+
+    All arrays are in the order of the days. Tied runs are at risk together, as in Breslow's method.
+    """
+
+    def __init__(self, data: SurvivalRecords, design: Floats) -> None:
+        self.order = np.argsort(data.days, kind="stable")
+        self.days, self.ended, self.design = data.days[self.order], data.ended[self.order], design[self.order]
+        self._first = np.searchsorted(self.days, self.days, side="left")
+
+    def at(self, params: Floats) -> tuple[Floats, Floats, Floats]:
+        """Return each run's relative hazard, the sum of those at risk, and each arm's (n, k) share of that sum."""
+        weight = np.exp(self.design @ params)
+        at_risk = np.cumsum(weight[::-1])[::-1][self._first]
+        by_arm = np.cumsum((weight[:, None] * self.design)[::-1], axis=0)[::-1][self._first]
+        return weight, at_risk, by_arm / at_risk[:, None]
+
+    def residuals(self, params: Floats) -> Floats:
+        """Return the Schoenfeld residuals, with one row per ending. Their sum is the score."""
+        *_, shares = self.at(params)
+        return (self.design - shares)[self.ended]
+
+    def fit(self) -> CoxFit | None:
+        """Maximise the partial likelihood by Newton's method; None if that does not converge.
+
+        The steps are those of `PHReg` in statsmodels, which loops over the endings in Python.
+        """
+        params = np.zeros(self.design.shape[1])
+        step = np.full_like(params, math.inf)
+        with np.errstate(all="ignore"), suppress(np.linalg.LinAlgError):
+            for _ in range(MOST_STEPS):
+                residuals = self.residuals(params)
+                shares = self.design[self.ended] - residuals
+                inverse = np.linalg.inv(np.diag(shares.sum(axis=0)) - shares.T @ shares)
+                if np.all(np.abs(step) <= LEAST_STEP):
+                    return CoxFit(params, inverse)
+                step = inverse @ residuals.sum(axis=0)
+                params = params + step
+        return None
+
+
 def _fit(data: SurvivalRecords, arms: Sequence[int]) -> dict[int, dict[str, float]]:
     """Fit a Cox model, and return each arm's hazard ratio against arm 0 with its interval and p-values.
 
     The result is empty if the fit fails.
     """
-    from scipy import stats  # the two take a second to import
-    from statsmodels.duration.hazard_regression import PHReg
-    from statsmodels.tools.sm_exceptions import ConvergenceWarning
-
     records = data.some(np.isin(data.arm, [0, *arms]))
     design = (records.arm[:, None] == np.array(arms)).astype(float)
-    model = PHReg(records.days, design, status=records.ended.astype(int), ties="breslow")
-    try:
-        with np.errstate(all="ignore"), warnings.catch_warnings(action="error", category=ConvergenceWarning):
-            result = model.fit()
-    except (ConvergenceWarning, np.linalg.LinAlgError):
+    fit = RiskSets(records, design).fit()
+    if fit is None:
         return {}
-    if not np.isfinite(result.params).all():
-        return {}
-    errors = clustered_errors(records, design, np.asarray(result.params), np.asarray(result.cov_params()))
+    errors = clustered_errors(records, design, *fit)
     errors = np.where(errors > LEAST_ERROR, errors, math.nan)
-    distribution: Any = stats.norm
+    quantile, probability = special.ndtri, special.ndtr
     if records.blocks is None:
-        drift = _proportional(result, records)
+        drift = _proportional(records, design, fit.params)
     elif too_few_blocks(records.blocks):
         errors, drift = errors * math.nan, [math.nan] * len(arms)
     else:
-        distribution = stats.t(len(np.unique(records.blocks)) - 1)
-        drift = _clustered_proportional(records, design, np.asarray(result.params))
-    z = float(distribution.ppf(0.5 + CONFIDENCE / 2))
+        degrees = len(np.unique(records.blocks)) - 1
+        quantile, probability = partial(special.stdtrit, degrees), partial(special.stdtr, degrees)
+        drift = _clustered_proportional(records, design, fit.params)
+    z = float(quantile(0.5 + CONFIDENCE / 2))
     rows = {}
-    for number, (k, log, error) in enumerate(zip(arms, result.params, errors, strict=True)):
+    for number, (k, log, error) in enumerate(zip(arms, fit.params, errors, strict=True)):
         rows[k] = {
             "ratio": math.exp(log),
             "low": math.exp(log - z * error),
             "high": math.exp(log + z * error),
-            "p": float(2 * distribution.sf(abs(log / error))),
+            "p": float(2 * probability(-abs(log / error))),
             "p_proportional": drift[number],
         }
     return rows
@@ -237,13 +289,11 @@ def clustered_errors(data: SurvivalRecords, design: Floats, params: Floats, inve
 
 def _cluster_scores(data: SurvivalRecords, design: Floats, params: Floats, emphasis: Floats) -> Floats:
     """Return each cluster's influence on the score, with the ending of each run weighted by (n,) `emphasis`."""
-    order = np.argsort(data.days, kind="stable")
-    days, ended, x = data.days[order], (data.ended * emphasis)[order], design[order]
-    weight = np.exp(x @ params)
-    first = np.searchsorted(days, days, side="left")  # ties are at risk together
-    last = np.searchsorted(days, days, side="right") - 1
-    at_risk = np.cumsum(weight[::-1])[::-1][first]
-    mean = np.cumsum((weight[:, None] * x)[::-1], axis=0)[::-1][first] / at_risk[:, None]
+    sets = RiskSets(data, design)
+    order, x = sets.order, sets.design
+    ended = (data.ended * emphasis)[order]
+    weight, at_risk, mean = sets.at(params)
+    last = np.searchsorted(sets.days, sets.days, side="right") - 1
     step = ended / at_risk
     hazard = np.cumsum(step)[last]
     drawn = np.cumsum(step[:, None] * mean, axis=0)[last]
@@ -272,7 +322,7 @@ def _clustered_proportional(data: SurvivalRecords, design: Floats, params: Float
     return [float(stats.ttest_1samp(each, 0.0).pvalue) if np.ptp(each) > 0 else math.nan for each in scores.T]
 
 
-def _proportional(result: Any, data: SurvivalRecords) -> list[float]:
+def _proportional(data: SurvivalRecords, design: Floats, params: Floats) -> list[float]:
     """Test proportional hazards by correlating Schoenfeld residuals with ranked time (Grambsch and Therneau 1994).
 
     The returned p-values are approximate, because arms share random numbers. A small one means that the hazard ratio is
@@ -280,14 +330,13 @@ def _proportional(result: Any, data: SurvivalRecords) -> list[float]:
     """
     from scipy import stats
 
-    residuals = np.asarray(result.schoenfeld_residuals, float)
-    complete = np.isfinite(residuals).all(axis=1) & data.ended
-    if np.count_nonzero(complete) < 3:
+    sets = RiskSets(data, design)
+    residuals = sets.residuals(params)
+    if len(residuals) < 3:
         return [math.nan] * residuals.shape[1]
-    rank = stats.rankdata(data.days[complete])
+    rank = stats.rankdata(sets.days[sets.ended])
     return [
-        float(stats.pearsonr(rank, column).pvalue) if np.ptp(column) > 0 else math.nan
-        for column in residuals[complete].T
+        float(stats.pearsonr(rank, each).pvalue) if np.ptp(each) > 0 else math.nan for each in residuals.T
     ]
 
 
@@ -317,9 +366,10 @@ def hazard_table(table: pd.DataFrame, horizon: float) -> pd.DataFrame:
     """
     fits = [(ANY, KINDS[0]), *((cause, kind) for kind in KINDS for cause in CAUSES)]
     pairs = table.loc[table["arm"] != table["reference"], ["reference", "arm"]].drop_duplicates()
-    rows = [
-        hazard_ratios(table, pair, cause=cause, kind=kind, horizon=horizon)
-        for cause, kind in fits
-        for pair in pairs.to_numpy(str).tolist()
-    ]
-    return pd.concat(rows, ignore_index=True)
+    columns = {str(name): table[name].to_numpy() for name in table}
+    places = table.groupby("arm").indices
+    rows = []
+    for (cause, kind), pair in product(fits, pairs.to_numpy(str).tolist()):
+        runs = select_runs(columns, np.sort(np.concatenate([places[arm] for arm in pair])))
+        rows += _ratio_rows(runs, pair, cause, kind, horizon)
+    return pd.DataFrame(rows)

@@ -33,8 +33,11 @@ class SurvivalAnalyses(StudyRuns):
         return named_arms(self.core_runs, dict(zip(panel.points, panel.labels, strict=True)))
 
     @cached_property
-    def _titled_arms(self) -> pd.DataFrame:
-        """The runs with self-explanatory arm names for figures: ``partners' reliability = 50%`` instead of ``0.5``."""
+    def _hazards(self) -> pd.DataFrame:
+        return hazard_table(self._arms, self.horizon)
+
+    def _titled(self, table: pd.DataFrame) -> pd.DataFrame:
+        """Return a table with arm names that explain themselves: ``partners' reliability = 50%`` instead of ``0.5``."""
         panel = self.panel()
         titles = [self._title(values) for values in panel.values.itertuples(index=False)]
         are_distinct = len({*titles}) == len(titles)  # arms of one name would be pooled
@@ -43,7 +46,7 @@ class SurvivalAnalyses(StudyRuns):
         def named(arm: str) -> str:
             return by_label.get(arm) or arm.replace(COMPARISON_ARM, "monitoring only")
 
-        return self._arms.assign(**{name: self._arms[name].map(named) for name in ("arm", "reference")})
+        return table.assign(arm=table["arm"].map(named))
 
     def _title(self, values: Iterable[object]) -> str:
         """Return a design point in words. Several factors are named once, in `_arms_note`, to keep labels short."""
@@ -55,7 +58,7 @@ class SurvivalAnalyses(StudyRuns):
 
     @property
     def _arms_note(self) -> str:
-        """The opening of a caption, which names the factors if `_titled_arms` has only their values."""
+        """The opening of a caption, which names the factors if `_titled` has only their values."""
         names = [*map(setting_name, self.parameters)]
         return f"Labels give {listed(names)}. " if len(names) > 1 else ""
 
@@ -129,4 +132,4 @@ class SurvivalAnalyses(StudyRuns):
         >>> results.hazards()["reference"].iloc[0]
         'comparison: observe-only'
         """
-        return with_parameters(hazard_table(self._arms, self.horizon), self.study)
+        return with_parameters(self._hazards, self.study)

@@ -22,6 +22,7 @@ from analysis.estimation.survival.curves import (
     survival,
 )
 from analysis.estimation.survival.hazards import (
+    RiskSets,
     clustered_errors,
     hazard_ratios,
     hazard_table,
@@ -165,6 +166,27 @@ def test_clustered_errors_match_statsmodels():
     plain, robust = model.fit(), model.fit(groups=data.replication)
     ours = clustered_errors(data, design, plain.params, plain.cov_params())
     assert ours * math.sqrt(89 / 90) == pytest.approx(robust.bse, rel=1e-6)
+
+
+@pytest.mark.quick_cases(1)
+@pytest.mark.parametrize("seed", range(12))
+def test_the_cox_fit_matches_statsmodels(seed):
+    random = np.random.default_rng(seed)
+    size, tie_days = random.integers(15, 80), random.choice([1e-6, 5, 60])
+    third = arms(size, random.uniform(0.3, 3), random).query("arm == 'b'").assign(arm="c")
+    table = pd.concat([arms(size, random.uniform(0.3, 3), random, 0.7), third])
+    table["days_survived"] = np.ceil(table["days_survived"] / tie_days) * tie_days
+    names = ["a", "b", "c"][: random.integers(2, 4)]
+    data = survival_records(table, names, "any", "cause-specific", HORIZON)
+    design = (data.arm[:, None] == np.arange(1, len(names))).astype(float)
+    theirs = PHReg(data.days, design, status=data.ended.astype(int), ties="breslow").fit()
+
+    sets = RiskSets(data, design)
+    params, inverse = sets.fit()
+    assert params == pytest.approx(theirs.params, abs=1e-12)
+    assert inverse == pytest.approx(theirs.cov_params(), abs=1e-12)
+    residuals = theirs.schoenfeld_residuals[sets.order][sets.ended]
+    assert sets.residuals(params) == pytest.approx(residuals, abs=1e-12)
 
 
 @pytest.mark.slow
