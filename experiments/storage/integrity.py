@@ -96,7 +96,9 @@ def folder_error(folder: Path, allowed: str) -> BadInput:
 
 
 def inspect_folder(folder: Path, *, further: bool = True) -> Report:
-    """Check the files of a results folder, including any `further` ones unless that is false, and return a `Report`.
+    """Check the files of a results folder, and return a `Report`.
+
+    If `further` is false, files that no reader needs are skipped, and the columns of intact shards are not decoded.
 
     Raises
     ------
@@ -114,7 +116,9 @@ def inspect_folder(folder: Path, *, further: bool = True) -> Report:
     if scan.torn and not report.being_written:
         report.faults.append(Fault(LEDGER, TORN, advice.repair(LEDGER)))
     names = if_long(sorted(scan.entries), "checking files", "file")
-    intact = {name for name in names if _check_file(folder, scan.entries[name], report, advice)}
+    intact = {
+        name for name in names if _check_file(folder, scan.entries[name], report, advice, decodes=further)
+    }
     _check_design(folder, scan, intact, report, advice)
     _check_report(folder, scan.entries, report, advice)
     if further:
@@ -221,11 +225,11 @@ def _check_report(folder: Path, entries: Mapping[str, LedgerEntry], report: Repo
                 report.faults.append(Fault(name, what, again))
 
 
-def _check_file(folder: Path, entry: LedgerEntry, report: Report, advice: Advice) -> bool:
+def _check_file(folder: Path, entry: LedgerEntry, report: Report, advice: Advice, decodes: bool) -> bool:
     name = entry["name"]
     fault = describe_damage(folder, entry)
     if fault is None and is_shard(name):
-        fault = _unreadable(folder / name, entry["rows"])
+        fault = _unreadable(folder / name, entry["rows"], decodes)
     if fault:
         report.faults.append(Fault(name, fault, advice.repair(name)))
         return False
@@ -234,12 +238,12 @@ def _check_file(folder: Path, entry: LedgerEntry, report: Report, advice: Advice
     return True
 
 
-def _unreadable(path: Path, rows: int) -> str | None:
+def _unreadable(path: Path, rows: int, decodes: bool) -> str | None:
     """Describe why a shard is not valid Parquet with the expected number of rows; return None if it is."""
     import pyarrow as pa
 
     try:
-        table = read_shard(path.read_bytes())
+        table = read_shard(path.read_bytes(), None if decodes else ())
     except (pa.ArrowException, OSError) as error:
         return f"cannot be read as Parquet ({str(error).splitlines()[0][:100]})"
     return None if table.num_rows == rows else f"has {table.num_rows} rows, but {rows} were recorded"

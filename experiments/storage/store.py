@@ -157,4 +157,13 @@ class OpenedFiles:
         names = None if shards is None else {run_file(shard) for shard in shards}
         for name in if_long(sorted(self.entries), "reading runs", "file"):
             if name.startswith(within + "/") and (names is None or name in names):
-                yield read_shard(self.read(name), columns, drop_unused=True).replace_schema_metadata(None)
+                yield self._table(name, columns).replace_schema_metadata(None)
+
+    def _table(self, name: str, columns: Sequence[str] | None) -> pa.Table:
+        import pyarrow as pa
+
+        try:
+            return read_shard(self.read(name), columns, drop_unused=True)
+        except (pa.ArrowException, OSError):
+            message = f"{self.folder}: {name} cannot be read as Parquet; `ceasefire verify` says what to do"
+            raise CeasefireError(message) from None

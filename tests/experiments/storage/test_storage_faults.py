@@ -13,6 +13,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+import pyarrow.parquet as pq
 import pytest
 
 from analysis.results.study_results import Results
@@ -21,7 +22,7 @@ from analysis.storage.stopping_rule import PrecisionRule
 from ceasefire.commands.verify import DamagedResults, verify_command
 from environment.errors import BadInput, CeasefireError
 from experiments.designs.study import override
-from experiments.storage.checksums import FINISHED, _check, ledger_line
+from experiments.storage.checksums import FINISHED, _check, append_entry, ledger_line, read_ledger
 from experiments.storage.finishing import replace_answer
 from experiments.storage.folder import store_file
 from experiments.storage.integrity import inspect_folder
@@ -138,6 +139,19 @@ def test_resume_removes_a_truncated_last_line_of_the_ledger(copy, whole):
     assert [(fault.file, fault.what) for fault in report.faults] == [("ledger", "its last line is cut short")]
     assert last == FINISHED and not report.finished
     assert_resumed(copy, whole)
+
+
+def test_a_damaged_column_with_a_matching_checksum_gets_one_message(copy):
+    path = shard(copy, 0)
+    name = path.relative_to(copy).as_posix()
+    column = pq.read_metadata(path).row_group(0).column(0)
+    last_byte = column.dictionary_page_offset + column.total_compressed_size - 1
+    flip(path, (last_byte + 0.5) / path.stat().st_size)
+    append_entry(copy, name, read_ledger(copy)[name]["rows"], hashlib.sha256(path.read_bytes()).hexdigest())
+    [fault] = inspect_folder(copy).faults
+    assert fault.file == name and fault.what.startswith("cannot be read as Parquet")
+    with pytest.raises(CeasefireError, match="cannot be read as Parquet"):
+        load(copy)
 
 
 def test_resume_restores_a_damaged_trace_of_failed_runs(copy, whole, monkeypatch):
