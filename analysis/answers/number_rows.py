@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import Any, NamedTuple
 
-from analysis.estimation.effects.factorial import Effect, Factorial, Layout
+from analysis.estimation.effects.factorial import Effect, Factorial
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import BASELINES, Measure
@@ -96,7 +96,7 @@ def effect_rows(factorial: Factorial, effects: Iterable[Effect]) -> Iterator[Num
     layout = factorial.layout
     is_nonnegative_amount = measure.kind == "amount" and measure.bounds[0] >= 0
     for effect in effects:
-        case = _end_case(layout, effect)
+        case = _end_case(factorial, effect)
         factor = layout.factors[effect.factor]
         start_label = f"{factor.head}: {factor.labels[effect.start]}"
         row = NumberRow.change(case, measure, effect.change, start_label)
@@ -124,11 +124,10 @@ def ukraine_alone_rows(factorial: Factorial) -> Iterator[NumberRow]:
         yield from change_rows(factorial.selecting(key=key, baseline="", arm=UKRAINE_ALONE))
 
 
-def _end_case(layout: Layout, effect: Effect) -> dict[str, Any]:
+def _end_case(factorial: Factorial, effect: Effect) -> dict[str, Any]:
     """Return the columns that identify where an effect ends, without the factors over which it is averaged."""
-    fixed_levels = {**effect.within, effect.factor: effect.end}.items()
-    places = [place for place in layout.cells if all(place[index] == level for index, level in fixed_levels)]
-    first_case, *other_cases = [layout.cells[place].columns for place in places]
+    places = factorial.places_at({**effect.within, effect.factor: effect.end})
+    first_case, *other_cases = [factorial.layout.cells[place].columns for place in places]
     common_columns: dict[str, Any] = {}
     for key, value in first_case.items():
         if all(case[key] == value for case in other_cases):

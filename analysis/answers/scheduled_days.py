@@ -32,7 +32,7 @@ def scheduled_days(study: Study, point: int) -> list[ScheduledDay]:
     from experiments.sweep import scenario_of_row  # slow to import
 
     try:
-        scenario = scenario_of_row(study, study.rows()[point])
+        scenario = scenario_of_row(study, study.row(point))
         extremes = _at_ends_of_ranges(scenario)
     except (BadInput, OSError):  # a stored study may have settings that this release no longer knows
         return []

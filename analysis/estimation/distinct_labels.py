@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable
 
 
@@ -12,11 +13,11 @@ def distinct_labels(labels: Iterable[str]) -> list[str]:
     ['draft', 'plan', 'draft, no. 2']
     """
     distinct: dict[str, None] = {}
+    repeats: Counter[str] = Counter()
     for label in labels:
         candidate = label
-        number = 1
         while candidate in distinct:
-            number += 1
-            candidate = f"{label}, no. {number}"
+            repeats[label] += 1
+            candidate = f"{label}, no. {repeats[label] + 1}"
         distinct[candidate] = None
     return [*distinct]

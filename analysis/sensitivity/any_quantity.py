@@ -72,7 +72,7 @@ def stored_rankings(
     """
     study, table = stored.study, _read(stored, name, baseline)
     assert study.sample is not None
-    measure, cases = Measure.of(table, name, baseline), len(study.grid())
+    measure, cases = Measure.of(table, name, baseline), study.grid_size()
     values = np.full((study.size(), study.runs), np.nan)
     for point in table.points:
         arms = measure.arms(table, point)
@@ -97,7 +97,7 @@ def _read(stored: ResultsFolder, name: str, baseline: str) -> EstimateTable:
     horizons = [*varied & {"scenario.days"}]
     read = [column for column in run_columns(study, *columns) if column not in varied] + horizons
     tiers_at = cache(lambda point: tiers_of_partners(study, stored.provenance, point))
-    cycle = study.size() if any(key.endswith(".called") for key in varied) else len(study.grid())
+    cycle = study.size() if any(key.endswith(".called") for key in varied) else study.grid_size()
     return EstimateTable(
         stored.load(read, categories=True),
         horizons,

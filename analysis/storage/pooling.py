@@ -17,7 +17,7 @@ def pool_sample(stored: ResultsFolder, *more: str) -> tuple[Study, pd.DataFrame,
     The runs have the columns of `run_columns` and `more`.
     """
     grid = stored.study.model_copy(update={"sample": None, "violators": ()})
-    size, runs = len(grid.grid()), stored.load(run_columns(grid, *more))
+    size, runs = grid.grid_size(), stored.load(run_columns(grid, *more))
     own = runs[runs["arm"] != OBSERVE_ONLY].assign(point=lambda rows: rows["point"] % size)
     used = {point: tuple(sorted({*rows})) for point, rows in own.groupby("point")["baseline"]}
     numbers = {baselines: number for number, baselines in enumerate(dict.fromkeys(used.values()))}

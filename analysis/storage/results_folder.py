@@ -25,7 +25,7 @@ from environment.frameworks.framework import TIER_KEYS
 from experiments.designs.design import OBSERVE_ONLY, Design
 from experiments.designs.study import Study, stored_study
 from experiments.designs.study_model import NO_BASELINE
-from experiments.running.plan import POINTS_FILE, PROVENANCE, STUDY_FILE, group_columns
+from experiments.running.plan import POINTS_FILE, PROVENANCE, STUDY_FILE, group_columns, kinds
 from experiments.running.progress import say
 from experiments.running.shards import Fixed, read_shard
 from experiments.storage.checksums import LedgerEntry, describe_damage, read_ledger, scan_ledger
@@ -122,7 +122,8 @@ class ResultsFolder(OpenedFiles):
     @cached_property
     def _places(self) -> list[Fixed]:
         design = same_design(self)
-        return [group_columns(self.study, group, group.scenario) for group in design.groups] if design else []
+        types = kinds(self.study)
+        return [group_columns(types, group, group.scenario) for group in design.groups] if design else []
 
     @property
     def seed(self) -> int:
@@ -328,7 +329,7 @@ def tiers_of_partners(study: Study, provenance: Mapping[str, Any], point: int) -
 
 def _choice_of_tiers(study: Study, point: int) -> tuple[str, dict[str, Any]]:
     """Return the framework of a design point, with the settings that remove tiers or change whom they ask."""
-    framework, settings = study.settings_at(study.rows()[point])
+    framework, settings = study.settings_at(study.row(point))
     return framework, {key: value for key, value in settings.items() if key.endswith((".called", *TIER_KEYS))}
 
 

@@ -28,10 +28,12 @@ def cited_groups(design: Design) -> Iterator[Group]:
 
     Changes are cited only at Russia's main incentive, and Ukraine alone only for the unchanged framework.
     """
-    agreed = [point for point in design.points if point.values[CASE] == AGREED]
-    compared = [point for point in design.points if point.values[CASE] in (AGREED, *RELIABLE)]
+    agreed = design.groups_for(point for point in design.points if point.values[CASE] == AGREED)
+    compared = design.groups_for(
+        point for point in design.points if point.values[CASE] in (AGREED, *RELIABLE)
+    )
     for group in design.groups:
-        if group.arm == FULL or group.serves(agreed if group.arm == UKRAINE_ACTS else compared):
+        if group.arm == FULL or group in (agreed if group.arm == UKRAINE_ACTS else compared):
             yield group
 
 

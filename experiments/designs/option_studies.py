@@ -86,7 +86,7 @@ class Options:
 
 def single_option(study: Study, point: int) -> Study:
     """Return a study of one design point that has its values as settings, so that other settings can be varied."""
-    framework, settings = study.settings_at(study.rows()[point])
+    framework, settings = study.settings_at(study.row(point))
     kept = {"scenario", "days", "runs", "seed", "fixed_parameters", "files"}
     fields = study.model_dump(include=kept, exclude_none=True, mode="json")
     fields |= {"name": "choice", "question": "How does the chosen option fare?"}

@@ -35,9 +35,10 @@ def study_layout(facts: StudyFacts) -> Layout:
     grid = study.grid()
     level_counts = {key: len({row[key] for row in grid}) for key in study.varied()}
     factors = _swept_factors(facts, [key for key, count in level_counts.items() if count > 1])
+    levels = {factor.key: dict(zip(factor.values, factor.levels, strict=True)) for factor in factors}
     cells = {}
     for point, columns in tidy_columns(study, facts.table).items():
-        place = tuple(factor.values.index(grid[point][factor.key]) for factor in factors)
+        place = tuple(level_of[grid[point][key]] for key, level_of in levels.items())
         labels = [factor.labels[level] for factor, level in zip(factors, place, strict=True)]
         cells[place] = DesignCell(facts.table, point, columns, labels, order=place)
     has_reference_point = RANKING_REFERENCE in facts.table.points

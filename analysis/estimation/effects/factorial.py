@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import math
-from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from itertools import chain, combinations, product
+from itertools import accumulate, chain, combinations, compress, product
 from statistics import fmean
 from typing import Any, NamedTuple
 
@@ -183,11 +182,10 @@ class Layout(NamedTuple):
         cells = {}
         renumberings = []
         for old, new in zip(self.factors, factors, strict=True):
-            renumberings.append([new.identities.index(identity) for identity in old.identities])
+            new_levels = {identity: level for level, identity in enumerate(new.identities)}
+            renumberings.append([new_levels[identity] for identity in old.identities])
         for place, cell in self.cells.items():
-            new_place = tuple(
-                new_levels[level] for new_levels, level in zip(renumberings, place, strict=True)
-            )
+            new_place = tuple(numbers[level] for numbers, level in zip(renumberings, place, strict=True))
             if len(self.heads) == len(factors):  # in a list of points, one factor has several columns
                 labels = [factor.labels[level] for factor, level in zip(factors, new_place, strict=True)]
                 cell = cell._replace(labels=labels)
@@ -267,6 +265,16 @@ class Factorial:
     layout: Layout
     measure: Measure
     _contrasts: dict[tuple[Place, ...], Estimate] = field(default_factory=dict, init=False, compare=False)
+    _groups: dict[Place, dict[Place, list[Place]]] = field(default_factory=dict, init=False, compare=False)
+
+    def places_at(self, levels: Levels) -> list[Place]:
+        """Return the design points at which some factors have the given levels."""
+        factors = tuple(levels)
+        if factors not in self._groups:
+            groups = self._groups[factors] = {}
+            for place in self.layout.cells:
+                groups.setdefault(tuple(place[factor] for factor in factors), []).append(place)
+        return self._groups[factors].get(tuple(levels.values()), [])
 
     @cached_property
     def estimates(self) -> dict[Place, Estimate]:
@@ -414,6 +422,13 @@ class Factorial:
         It is the plan as reported, if that lies on the scale of a single factor or at the end of a scale in a grid.
         Otherwise it is the first level.
         """
+        return self._references[factor]
+
+    @cached_property
+    def _references(self) -> list[int]:
+        return [self._reference(factor) for factor in range(len(self.layout.factors))]
+
+    def _reference(self, factor: int) -> int:
         declared = self.layout.factors[factor]
         levels = {place[factor] for place in self.known}
         candidates = levels if factor in self.compared_factors else {max(levels)}
@@ -428,13 +443,14 @@ class Factorial:
         combination of the other factors' levels follow.
         """
         changes = []
+        levels = [dict.fromkeys(column) for column in zip(*self.layout.exported_cells, strict=True)]
         for effect in sorted(self.effects, key=lambda effect: (effect.factor, [*effect.within.values()])):
             splits = [self.split(effect)]
             if by_case and any(map(self.is_averaged, splits[0])) and not self.layout.wanted:
                 splits.append(self.split(effect, by_case=True))
             start = self.reference(effect.factor)
             for cases in splits:
-                for end in dict.fromkeys(place[effect.factor] for place in self.layout.exported_cells):
+                for end in levels[effect.factor]:
                     if end != start:
                         changes += self.between(cases, start, end)
         return changes
@@ -517,7 +533,8 @@ class Factorial:
                 for ranked_effect in self._notable_effects():
                     groups[effect.factor, ranked_effect.start, ranked_effect.end] = [ranked_effect]
             elif self.layout.factors[effect.factor].has_reference:
-                groups[key] = self.between(self._effects_of(effect.factor), effect.start, effect.end)
+                if key not in groups:
+                    groups[key] = self.between(self._effects_of(effect.factor), effect.start, effect.end)
             else:
                 cases = self._by_case(effect)
                 comparisons = self._from_first_level(cases) or [cases]
@@ -657,7 +674,7 @@ class Factorial:
 
     def _defined_places(self, levels: Levels) -> list[Place]:
         """Return the design points with the given levels at which the quantity is defined."""
-        return [place for place in self.known if place == moved(place, levels)]
+        return [place for place in self.places_at(levels) if place in self.known]
 
     def _matched(self, cases: Sequence[Levels]) -> list[list[Place]]:
         """Return the points of each case, at those levels of the other factors at which all cases are defined."""
@@ -675,16 +692,17 @@ class Factorial:
     def _comparable(self, factor: int, within: Levels) -> dict[int, list[Place]]:
         """Return the design points at each level of a factor, matched on the levels of the other factors.
 
-        While no match exists, the level with the fewest defined points is dropped.
+        Levels are added from the one with the most defined points, for as long as a match remains.
         """
-        point_counts = Counter(place[factor] for place in self._defined_places(within))
-        levels = sorted(point_counts)
-        while len(levels) > 1:
-            groups = self._matched([{**within, factor: level} for level in levels])
-            if all(groups):
-                return dict(zip(levels, groups, strict=True))
-            levels.remove(min(levels, key=lambda level: point_counts[level]))
-        return {}
+        others_at: dict[int, set[Place]] = {}
+        for place in self._defined_places(within):
+            others_at.setdefault(place[factor], set()).add(moved(place, {factor: 0}))
+        levels = sorted(others_at, key=lambda level: (len(others_at[level]), level), reverse=True)
+        matches = accumulate((others_at[level] for level in levels), set.intersection)
+        kept = sorted(compress(levels, matches))
+        if len(kept) < 2:
+            return {}
+        return dict(zip(kept, self._matched([{**within, factor: level} for level in kept]), strict=True))
 
     def _effect(self, factor_index: int, within: Levels, effect_count: int) -> Effect | None:
         """Estimate a factor's effect, as one of `effect_count` effects; None if it has no two comparable levels.

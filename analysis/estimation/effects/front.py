@@ -38,6 +38,7 @@ def pareto_front(table: Panel, estimates: OutcomeEstimates, seed: int = SEED) ->
         point without an effect is on no front, and its chance is nan. Calibrated runs are resampled in whole blocks;
         with too few blocks there are no chances.
     """
+    table.check_joint("the Pareto front")
     outcome = estimates.outcome
     effects = [estimates.effect(point) for point in table.points]
     risks = [estimates.added_war_risk(point) for point in table.points]

@@ -61,6 +61,7 @@ class HypothesisTest:
 
 def homogeneity_test(table: Panel, outcome: str) -> HypothesisTest:
     """Test whether the effect on an outcome is equal at all design points of a panel."""
+    table.check_joint("the test of equal effects")
     effect = paired_estimates(table, outcome)
     null = f"the effect on {outcome} is the same at all {len(table)} points"
     weights = _orthogonal(np.ones((len(table), 1)))
@@ -144,6 +145,7 @@ def effect_slopes(table: Panel, outcome: str) -> pd.DataFrame:
         effect does not depend on the parameter. ``p_line`` tests that it is linear with one common slope, and is NaN
         with only two values.
     """
+    table.check_joint("slopes")
     effect = paired_estimates(table, outcome)
     rows = []
     for name in table.values.columns:
@@ -204,23 +206,24 @@ def interactions(table: Panel, estimates: OutcomeEstimates) -> pd.DataFrame:
     """
     names = list(table.values.columns)
     rows: list[dict[str, Any]] = []
-    weights: list[Floats] = []
+    squares: list[list[int]] = []
     for first, second in combinations(names, 2):
         others = table.values.drop(columns=[first, second])
         groups = _setting_codes(others)
-        for group in np.unique(groups):
-            points = np.flatnonzero(groups == group)
+        for points in pd.Series(groups).groupby(groups).indices.values():
             setting = ", ".join(str(value) for value in others.iloc[points[0]])
-            for row, weight in _grid_cells(table.values, points, first, second):
+            for row, corners in _grid_cells(table.values, np.asarray(points), first, second):
                 rows.append(row | {"others": setting})
-                weights.append(weight)
+                squares.append(corners)
     if not rows:
         return pd.DataFrame()
     numbers = np.array(table.points)
-    found = [
-        estimates.effect_between(numbers[each > 0].tolist(), numbers[each < 0].tolist()) for each in weights
-    ]
-    influences = paired_estimates(table, estimates.outcome).combined(np.column_stack(weights))
+    added, subtracted = np.sort(np.reshape(squares, (-1, 2, 2))).transpose(1, 0, 2)
+    found = [*map(estimates.effect_between, numbers[added].tolist(), numbers[subtracted].tolist())]
+    effect = paired_estimates(table, estimates.outcome)
+    influences = effect.difference(added[:, 0], subtracted[:, 0]) - effect.difference(
+        subtracted[:, 1], added[:, 1]
+    )
     tests = p_values(matched(influences, found))
     tested = pd.DataFrame(rows).assign(
         interaction=[each.value for each in found],
@@ -233,8 +236,8 @@ def interactions(table: Panel, estimates: OutcomeEstimates) -> pd.DataFrame:
 
 def _grid_cells(
     values: pd.DataFrame, points: NDArray[np.int64], first: str, second: str
-) -> list[tuple[dict[str, Any], Floats]]:
-    """Return each cell of a two-parameter grid, with the weights that give its difference in differences."""
+) -> list[tuple[dict[str, Any], list[int]]]:
+    """Return each cell of a two-parameter grid, with the two points that it adds and the two that it subtracts."""
     point_by_values = {
         (values[first].iloc[point], values[second].iloc[point]): int(point) for point in points
     }
@@ -245,15 +248,12 @@ def _grid_cells(
         for second_from, second_to in pairwise(second_values):
             corners = [
                 (first_from, second_from),
+                (first_to, second_to),
                 (first_to, second_from),
                 (first_from, second_to),
-                (first_to, second_to),
             ]
             if not all(corner in point_by_values for corner in corners):
                 continue
-            corner_points = [point_by_values[corner] for corner in corners]
-            weight = np.zeros(len(values))
-            weight[corner_points] = (1.0, -1.0, -1.0, 1.0)
             row = {
                 "first": first,
                 "first_from": first_from,
@@ -262,5 +262,5 @@ def _grid_cells(
                 "second_from": second_from,
                 "second_to": second_to,
             }
-            squares.append((row, weight))
+            squares.append((row, [point_by_values[corner] for corner in corners]))
     return squares

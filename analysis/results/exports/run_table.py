@@ -132,7 +132,7 @@ def _stored_runs(stored: ResultsFolder) -> pd.DataFrame:
 
 def _cases(runs: pd.DataFrame, stored: ResultsFolder) -> tuple[np.ndarray, list[_Case]]:
     """Return the number of each run's case, and the cases. All points of a sample belong to the same cases."""
-    grid_size = len(stored.study.grid())
+    grid_size = stored.study.grid_size()
     scenarios = runs.groupby(["arm", POINT, "baseline", "points"], dropna=False, sort=False).indices
     main_runs = runs.loc[runs["arm"] == FULL, ["baseline", POINT]].drop_duplicates()
     points_of_baseline = main_runs.groupby("baseline")[POINT].agg(list)

@@ -156,6 +156,11 @@ class EffectAnalyses(StudyRuns):
             The ``null`` hypothesis in words, the Wald ``statistic``, its number of ``restrictions`` and the
             p-value ``p``, which is NaN with too few runs.
 
+        Raises
+        ------
+        BadInput
+            If there are more than 500 design points.
+
         Examples
         --------
         >>> results.homogeneity_test().null
@@ -176,6 +181,11 @@ class EffectAnalyses(StudyRuns):
         pandas.DataFrame
             One row per ``parameter``: the ``slope`` per unit with ``low`` and ``high``, and p-values for the
             hypotheses that the effect is constant (``p_same``) and that it is linear (``p_line``).
+
+        Raises
+        ------
+        BadInput
+            If there are more than 500 design points.
 
         Examples
         --------
@@ -304,6 +314,11 @@ class EffectAnalyses(StudyRuns):
             bootstrap ``chance`` of that, and the points that clearly dominate it (``beaten_by``). The effect is a
             reduction, as ``effect_label`` says, so a lower one is better for an outcome such as days survived.
             An outcome of your own agent has no better direction; the front is that of its reduction.
+
+        Raises
+        ------
+        BadInput
+            If there are more than 500 design points.
 
         Examples
         --------

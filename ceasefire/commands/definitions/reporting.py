@@ -110,6 +110,7 @@ def effects(**options: Any) -> None:
     DIR is a folder written by `sweep` or `compare`. Prints the answer that they printed. Sections on request have
     contrasts corrected for multiple comparisons, tests for equal effects (same), slopes (along), the runs needed for a
     given precision, the Pareto front of deterrence and risk of direct war, survival and hazard ratios.
+    The sections same, along and front allow at most 500 design points.
 
     With --quantity, it answers another question from the same runs. With --save, it writes that answer into one file.
     """

@@ -183,7 +183,7 @@ def test_a_precomputed_briefing_has_the_headline_of_compare(default_comparison):
 def test_a_briefing_has_the_three_arms_of_compare(name):
     def arms(study):
         design = design_of(study)
-        return {group.arm: group.recipe.digest for group in design.groups if group.serves(design.points[:1])}
+        return {group.arm: group.recipe.digest for group in design.groups_for(design.points[:1])}
 
     study = brief_study(name, {}, 400, 1).model_copy(update={"violators": ()})
     comparison = compare_study([name]).model_copy(update={"violators": ()})
