@@ -8,43 +8,34 @@ import pkgutil
 import sys
 from dataclasses import replace
 from importlib import import_module
+from itertools import chain, product
 from typing import Any
 
 import numpy as np
 import pytest
 
 import benchmarks
+import ceasefire
 from benchmarks import (
     common,
-    engines,
     events,
     exercise,
+    features,
     own_agents,
     pairing,
-    precision,
+    peers,
+    points,
     set_order,
     verdicts,
 )
+from benchmarks.processes import measured
+from ceasefire.commands.cli import COMMANDS
 from experiments.settings.scenario import resolve
 from experiments.talks.one_package import calibrated_runs
 from experiments.uncertainty import parameter_sets
 
 DAYS = 20.0
-ENGINES = {
-    "runs_per_second_core",
-    "runs_per_second_core_cpu",
-    "draws_per_event_time",
-    "draws_per_event_time_cpu",
-    "draws_per_event_time_chained",
-    "draws_per_event_time_vectorised",
-    "ratio_mesa",
-    "ratio_mesa_cpu",
-    "speedup_two_cores",
-    "speedup_two_cores_cpu",
-    "cpu_two_over_one",
-    "speedup_two_threads",
-    "speedup_engine_threads",
-}
+on_linux = pytest.mark.skipif(sys.platform != "linux", reason="workers are adopted with prctl")
 
 
 def last_line(text: str) -> dict[str, Any]:
@@ -64,8 +55,6 @@ def assert_positive(found: dict[str, Any], keys: set[str]) -> None:
 
 @pytest.mark.parametrize("name", [module.name for module in pkgutil.iter_modules(benchmarks.__path__)])
 def test_a_benchmark_can_be_imported(name):
-    for library in ("psutil", "gymnasium", "playwright"):
-        pytest.importorskip(library)
     assert import_module(f"benchmarks.{name}").__doc__
 
 
@@ -108,30 +97,6 @@ def test_the_benchmark_of_orders_makes_the_runs_of_a_study():
 
 
 @pytest.mark.long
-def test_engines(capsys):
-    engines.benchmark(runs=6, mesa_runs=1, blocks=2000, rounds=1, pairs=1, days=DAYS)
-    found = last_line(capsys.readouterr().out)
-    assert_positive(found, ENGINES)
-    assert_positive(found["observe_only"], ENGINES)
-
-
-@pytest.mark.long
-def test_precision(capsys):
-    precision.benchmark(pairs=60, timed=4, count=2000, rounds=1, days=120.0)
-    found = last_line(capsys.readouterr().out)
-    assert_positive(found, {"runs_per_second_core", "share_of_bound", "time_ratio_effect"})
-    assert "time_ratio_war" in found  # null where no run of so few ended in war
-
-
-@pytest.mark.long
-def test_dashboard(capsys):
-    for library in ("solara", "playwright"):
-        pytest.importorskip(library)
-    import_module("benchmarks.dashboard").benchmark(repetitions=1)
-    assert_positive(last_line(capsys.readouterr().out), {"reliability_over_step", "stance_over_step"})
-
-
-@pytest.mark.long
 def test_exercise(capsys):
     exercise.benchmark(seeds=3, runs=8)
     assert_positive(last_line(capsys.readouterr().out), {"deal_exists", "treaties", "undominated_treaties"})
@@ -153,59 +118,6 @@ def test_reputation(capsys):
     assert_positive(
         last_line(capsys.readouterr().out), {"margin_against_reliability", "margin_against_delivery"}
     )
-
-
-@pytest.mark.long
-def test_replay(capsys):
-    from benchmarks import replay
-
-    replay.benchmark(runs=4, rounds=1, days=DAYS)
-    assert_positive(
-        last_line(capsys.readouterr().out),
-        {"ratio_month_cpu", "ratio_actor_cpu", "ratio_tenfold_weeks_cpu", "peak_mb"},
-    )
-
-
-@pytest.mark.long
-def test_terms(capsys):
-    from benchmarks import terms
-
-    terms.benchmark(runs=4, rounds=1)
-    names = {"ratio_troops_cpu", "ratio_army_cpu", "ratio_signature_day_cpu"}
-    assert_positive(last_line(capsys.readouterr().out), names)
-
-
-@pytest.mark.long
-def test_why(capsys):
-    from benchmarks import why
-
-    why.benchmark(runs=8, rounds=1)
-    assert_positive(last_line(capsys.readouterr().out), {"ratio_cpu"})
-
-
-@pytest.mark.long
-@pytest.mark.skipif(sys.platform != "linux", reason="the benchmark moves the cache with XDG_CACHE_HOME")
-def test_talks(capsys):
-    pytest.importorskip("psutil")
-    from benchmarks import talks
-
-    talks.benchmark(str(talks.ROOT), sweeps=["pressure"], runs=2)
-    figures = last_line(capsys.readouterr().out)["pressure"]
-    assert_positive(figures, {"ratio_cpu", "ratio_memory"})
-    assert figures["identical"] and figures["largest_difference"] == "0"
-
-
-@pytest.mark.long
-def test_store(capsys):
-    from benchmarks import store
-
-    store.benchmark(small=2, large=8, rounds=1, sizes=(8,), workers=1, days=DAYS)
-    found = last_line(capsys.readouterr().out)
-    assert_positive(found, {"share_of_kernel", "sweep_runs_per_second"})
-    assert {"startup_seconds", "startup_seconds_cpu", "share_of_kernel_cpu"} <= set(found)
-    (row,) = found["memory"]
-    assert row["runs"] == 8
-    assert found["peak_mb"] is None or found["peak_mb"] == max(row["coordinator_mb"], row["worker_mb"]) > 0
 
 
 @pytest.mark.long
@@ -262,56 +174,72 @@ def test_the_last_line_is_json_whatever_was_measured(capsys):
     assert found["c"] == [1.2346, {"d": 3.0}]
 
 
-@pytest.mark.slow
-def test_another_checkout_is_measured_in_turn(tmp_path, monkeypatch, capsys):
-    pytest.importorskip("psutil")
-    from benchmarks import against
-
-    both_layouts = {"this/ceasefire/__main__.py": 1, "other/ceasefire.py": 100}
-    for program, megabytes in both_layouts.items():
-        (tmp_path / program).parent.mkdir(parents=True)
-        script = f"import time; held = b'x' * {megabytes} * 10**6; print('answer'); time.sleep(0.6)"
-        (tmp_path / program).write_text(script, "utf-8")
-    (tmp_path / "this" / "ceasefire" / "__init__.py").touch()
-    assert against.checked_out(str(tmp_path / "this"), tmp_path) == (tmp_path / "this").resolve()
-    monkeypatch.setattr(against, "ROOT", tmp_path / "this")
-    against.main([str(tmp_path / "other"), "--only", "first-line", "command", "--rounds", "2"])
-    found = last_line(capsys.readouterr().out)
-    assert set(found) == {"first_line_seconds", "command_seconds", "peak_mb", "cores", "load"}
-    assert found["first_line_seconds"]["this"] < found["command_seconds"]["this"]
-    assert found["peak_mb"]["most"] < 0.5
-    with pytest.raises(SystemExit, match="neither a folder"):
-        against.main(["nowhere"])
-
-
-@pytest.mark.long
-def test_the_runs_of_two_checkouts_take_turns(capsys):
-    pytest.importorskip("psutil")
-    from benchmarks import against
-
-    against.main([str(against.ROOT), "--only", "run", "--rounds", "1", "--runs", "2"])
-    took = last_line(capsys.readouterr().out)["run_ms"]
-    assert 0 < took["least"] <= took["ratio"] <= took["most"]
-
-
-FAKE_LIBRARY = """
-import time
-def compare(*_, changes, seen=[], **__):
-    assert changes not in seen
-    seen.append(changes)
-    time.sleep(0.05)
-def CeasefireModel(seed):
-    time.sleep(0.002)
+ORPHAN = """
+import os, time
+if not os.fork():
+    held = b"x" * 200_000_000
+    while time.process_time() < 0.3:
+        pass
 """
 
 
 @pytest.mark.slow
-def test_later_what_ifs_are_timed_with_new_values(tmp_path, monkeypatch, capsys):
-    pytest.importorskip("psutil")
-    from benchmarks import against
+@on_linux
+def test_a_worker_that_outlives_its_command_is_counted(tmp_path):
+    used = measured(["-c", ORPHAN], tmp_path)
+    assert used.seconds >= 0.3 and used.megabytes >= 200
+    with pytest.raises(SystemExit, match="ZeroDivisionError"):
+        measured(["-c", "1 / 0"], tmp_path)
 
-    (tmp_path / "ceasefire.py").write_text(FAKE_LIBRARY, "utf-8")
-    monkeypatch.setattr(against, "ROOT", tmp_path)
-    against.main([str(tmp_path), "--only", "second", "--rounds", "2"])
+
+def test_every_command_has_a_case_that_it_can_parse():
+    commands = set()
+    for name, size in product(features.COMMANDS, features.SIZES):
+        if getattr(features.COMMANDS[name], size) is not None:
+            _, _, command, *words = features.arguments_of(name, size, model_version=13)
+            ceasefire.main.commands[command].make_context(command, words)
+            commands.add(command)
+    assert commands == {*chain(*COMMANDS.values())}
+
+
+@pytest.mark.long
+@on_linux
+def test_every_feature_runs_on_its_small_input(capsys):
+    pytest.importorskip("gymnasium")
+    features.main(["--size", "small"])
     found = last_line(capsys.readouterr().out)
-    assert found["second_what_if_seconds"]["this"] > 0.04 and found["second_model_ms"]["other"] > 1
+    for name in features.FEATURES:
+        assert_positive(found[f"{name}_small"], {"seconds_cpu", "mb"})
+
+
+@pytest.mark.long
+@on_linux
+def test_another_checkout_is_measured_on_its_own_code(tmp_path, capsys):
+    (tmp_path / "ceasefire").mkdir()
+    (tmp_path / "ceasefire" / "__init__.py").touch()
+    (tmp_path / "ceasefire" / "__main__.py").write_text(
+        "import time\nwhile time.process_time() < 3: pass", "utf-8"
+    )
+    features.main(["list", "--against", str(tmp_path), "--rounds", "2"])
+    found = last_line(capsys.readouterr().out)["list_small"]
+    assert found["least"] <= found["ratio"] <= found["most"]
+    assert found["seconds_cpu"] / found["ratio"] == pytest.approx(3, rel=0.2)
+
+
+@pytest.mark.long
+@on_linux
+def test_points(capsys):
+    points.benchmark([6])
+    found = last_line(capsys.readouterr().out)
+    for step in ("sweep", "print", "export"):
+        assert_positive(found[f"{step}_6"], {"seconds_cpu", "mb"})
+
+
+@pytest.mark.long
+@on_linux
+@pytest.mark.parametrize("route", ["empty-batch_run", "plan-batch_run"])
+def test_peers(route, capsys):
+    peers.benchmark([route], rounds=1)
+    found = last_line(capsys.readouterr().out)
+    assert_positive(found[route], {"fixed_seconds_cpu", "ratio_fixed_seconds_cpu"})
+    assert found[peers.ROUTES[route].ours]["ratio_run_ms_cpu"] == 1
