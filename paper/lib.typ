@@ -13,8 +13,8 @@
 // A number from optional results that are missing prints as a dash.
 #let number(name) = data.numbers.at(name, default: (
   text: "–", interval: "", percent: "–", percent_interval: "", what: "", unit: "",
-  less_text: "–", less_interval: "", less_percent: "–", less_percent_interval: "",
-  signed_text: "–", signed_percent: "–", percent_low: "–", percent_high: "–", plain_range: "", percent_range: "", named_range: "",
+  less_percent: "–",
+  signed_text: "–", signed_percent: "–", percent_low: "–", percent_high: "–", percent_range: "", named_range: "",
   whole: "–", less_whole: "–", signed_whole: "–", extent: "–",
 ))
 #let unbroken(interval) = interval.replace(" ", "\u{a0}")
@@ -28,10 +28,7 @@
 #let pct(name) = number(name).percent + "%"
 #let pctci(name) = joined(number(name).percent + "%", number(name).percent_interval)
 #let pts(name) = joined(in-points(number(name).percent), number(name).percent_interval)
-#let less-ci(name) = joined(number(name).less_text, number(name).less_interval)
 #let less-pct(name) = number(name).less_percent + "%"
-#let less-pctci(name) = joined(number(name).less_percent + "%", number(name).less_percent_interval)
-#let less-pts(name) = joined(in-points(number(name).less_percent), number(name).less_percent_interval)
 #let what(name) = number(name).what
 // Print a difference with its sign: plain, as a percentage or in percentage points.
 #let signed(name) = joined(number(name).signed_text, number(name).interval)
@@ -44,11 +41,8 @@
 #let less-points(name) = in-points(number(name).less_whole)
 #let signed-points(name) = in-points(number(name).signed_whole)
 #let signed-whole(name) = number(name).signed_whole
-// Print only the interval of a plain number, of a share or of a difference.
-#let ends(name) = number(name).plain_range
-#let between(name) = [#number(name).percent_low to #number(name).percent_high]
+// Print only the interval of a share.
 #let span(name) = [#number(name).percent_low to #number(name).percent_high%]
-#let spanpts(name) = [#number(name).percent_low to #number(name).percent_high points]
 // `hundred` prints a percentage without "%". The "guess" forms print a posterior mean with its 90% interval, and `interval` only that interval.
 #let hundred(name) = number(name).percent
 #let ranged(value, name) = (value + " " + unbroken(number(name).percent_range)).trim()
@@ -86,11 +80,11 @@
   let it = looked-up("claims", name)
   if it.verdict == "no results" { return }
   let scope = (
-    n: n, ci: ci, pct: pct, pctci: pctci, pts: pts, less-ci: less-ci, less-pct: less-pct, less-pctci: less-pctci, less-pts: less-pts,
-    signed: signed, change: change, more: more, ends: ends, span: span, spanpts: spanpts, hundred: hundred, guess: guess, guesspct: guesspct,
+    n: n, ci: ci, pct: pct, pctci: pctci, pts: pts, less-pct: less-pct,
+    signed: signed, change: change, more: more, span: span, hundred: hundred, guess: guess, guesspct: guesspct,
     guesspts: guesspts, interval: interval, runs-from: runs-from,
     shift: shift, signed-pct: signed-pct, points: points, less-points: less-points, signed-points: signed-points,
-    signed-whole: signed-whole, between: between,
+    signed-whole: signed-whole,
     p: p, ppct: ppct, prange: prange, sourced: sourced, fw: fw, hours: hours, what: what,
   )
   let body = eval(it.say, mode: "markup", scope: scope)

@@ -25,17 +25,16 @@ def format_rate(rate: Measure, estimate: Estimate) -> str:
     return estimated(estimate.value, estimate.low, estimate.high, rate.quantity.digits)
 
 
-def explain_total(facts: StudyFacts, outcome: str, point: int | None = None) -> str:
+def explain_total(facts: StudyFacts, outcome: str) -> str:
     """Return the warning about a total per run, followed by any yearly rate; empty for other outcomes.
 
-    The rate is given at a design point or, by default, at those where it is lowest and highest.
+    The rate is given at the design points where it is lowest and highest.
     """
     rate = yearly_rate(outcome)
     table = facts.table
     if rate is None:
         return total_warning(outcome)
-    candidates = table.points if point is None else [point]
-    points = [candidate for candidate in candidates if rate.estimate(table, candidate).is_known]
+    points = [candidate for candidate in table.points if rate.estimate(table, candidate).is_known]
     if not points:
         return total_warning(outcome)
     points.sort(key=lambda candidate: rate.estimate(table, candidate).value)

@@ -143,11 +143,6 @@ class Quantity:
         """Whether the quantity is shown in per cent."""
         return self.unit == "%"
 
-    @property
-    def scale(self) -> float:
-        """The factor applied for display: 100 for percentages, otherwise 1."""
-        return 100.0 if self.percent else 1.0
-
     def small_amount(self, level: float) -> SmallAmount:
         """Return what is small for a change that starts from some level."""
         default = SMALL_SHARE if self.percent else SMALL_RATE

@@ -50,8 +50,6 @@ EXPANDED = 5
 HALF = 0.5
 LOWEST, HIGHEST = math.exp(-6.0), math.exp(6.0)
 """Bounds of the root search for the critical opportunity value."""
-NEAR = 0.01
-"""Half-width of the initial bracket around a guessed reliability threshold."""
 
 
 class StandaloneRussia:
@@ -247,15 +245,13 @@ def _carried_through(scenario: Scenario, reliability: float | None) -> float:
     return rates[reliability]
 
 
-def reliability_threshold(scenario: Scenario, guess: float | None = None) -> float | None:
+def reliability_threshold(scenario: Scenario) -> float | None:
     """Return the reliability r* at which half of all continuing major attacks are deterred, or None if none is.
 
     Parameters
     ----------
     scenario
         The scenario; its own reliability is ignored.
-    guess
-        A starting value for the search, such as the threshold of a similar scenario.
     """
     if not scenario.framework.tiers:
         return None
@@ -263,16 +259,8 @@ def reliability_threshold(scenario: Scenario, guess: float | None = None) -> flo
     def beyond_half(reliability: float) -> float:
         return share_deterred(scenario, reliability) - HALF
 
-    low, high = 0.0, 1.0
-    if guess is not None:
-        low, high = max(0.0, guess - NEAR), min(1.0, guess + NEAR)
-    # If the threshold is outside this bracket, search above or below it instead. The share may be NaN.
-    if not beyond_half(high) > 0.0:
-        low, high = high, 1.0
-    elif beyond_half(low) > 0.0:
-        low, high = 0.0, low
-    if beyond_half(high) > 0.0:
-        return float(brentq(beyond_half, low, high, xtol=1e-7))
+    if beyond_half(1.0) > 0.0:  # the share may be NaN
+        return float(brentq(beyond_half, 0.0, 1.0, xtol=1e-7))
     return None
 
 

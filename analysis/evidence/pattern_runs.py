@@ -82,33 +82,6 @@ def tasks(runs: int, seed: int) -> dict[str, list[Task]]:
     return groups
 
 
-def population(
-    draws: Sequence[Mapping[str, float]],
-    runs: int,
-    seed: int,
-    names: Sequence[str] = POPULATIONS,
-    settings: Mapping[str, float] | None = None,
-) -> dict[str, list[Task]]:
-    """Return runs at given values of the calibrated parameters, with all other assumptions at their defaults.
-
-    Parameters
-    ----------
-    draws
-        Values of the calibrated parameters, used in rotation.
-    runs
-        Runs for each framework.
-    names, settings
-        The frameworks to run, and settings that apply to all runs.
-    """
-    groups: dict[str, list[Task]] = {}
-    for framework in names:
-        scenarios = [resolve(framework, settings={**draw, **(settings or {})}) for draw in draws[:runs]]
-        groups[f"prior {framework}{' for ten years' if settings else ''}"] = [
-            (scenarios[i % len(scenarios)], seed, i) for i in range(runs)
-        ]
-    return groups
-
-
 def at_draw(draw: Mapping[str, float], runs: int, scenarios: int, seed: int) -> dict[str, list[Task]]:
     """Return the runs needed to estimate the patterns at one posterior draw, for groups P1 to P4 over one year."""
     groups = {}
@@ -116,4 +89,7 @@ def at_draw(draw: Mapping[str, float], runs: int, scenarios: int, seed: int) -> 
         scenario = resolve("observe-only", settings={**DONBAS_LINE, **draw, **settings})
         groups[name] = [(scenario, seed, i) for i in range(runs)]
     groups["early"] = groups["observed"]
-    return groups | population([draw], scenarios, seed)
+    for framework in POPULATIONS:
+        scenario = resolve(framework, settings=dict(draw))
+        groups[f"prior {framework}"] = [(scenario, seed, i) for i in range(scenarios)]
+    return groups

@@ -19,8 +19,6 @@ from analysis.wording.tables import Table
 from environment.support.formatting import estimated
 
 if TYPE_CHECKING:
-    from numpy.typing import NDArray
-
     from experiments.designs.sampling import Sample
 
 WIDEST_INTERVAL = 0.5
@@ -43,8 +41,6 @@ class Sensitivity:
         One of `QUANTITIES`, and the values of the grid.
     table
         One row per parameter, strongest first, from `sobol_indices` or `screening`.
-    outputs, used
-        The runs, and which of their points the table rests on.
     sobol
         The Sobol' indices; None for a Morris design.
     """
@@ -52,8 +48,6 @@ class Sensitivity:
     quantity: str
     at: Mapping[str, Any]
     table: pd.DataFrame
-    outputs: Outputs
-    used: NDArray[np.bool_]
     sobol: SobolIndices | None = None
 
     @property
@@ -78,12 +72,12 @@ def sensitivities(results: Sequence[Outputs], sample: Sample) -> list[Sensitivit
             used = np.repeat(complete, length)
             if sample.method == "sobol":
                 sobol = reportable(sobol_indices(y[used], keys, sample.second_order))
-                measured.append(Sensitivity(quantity, outputs.at, sobol.table, outputs, used, sobol))
+                measured.append(Sensitivity(quantity, outputs.at, sobol.table, sobol))
             else:
                 moved = outputs.points["moved"][used].tolist()
                 effects = elementary(y[used], moved, keys, sample.levels)
                 table = screening(effects, keys)
-                measured.append(Sensitivity(quantity, outputs.at, table, outputs, used))
+                measured.append(Sensitivity(quantity, outputs.at, table))
     return measured
 
 

@@ -125,7 +125,7 @@ def outputs(
     runs
         The runs, as `experiments.storage.store.load` returns them.
     points
-        `row` and `moved` of the sampled points (`experiments.storage.points.read_points`).
+        `row` and `moved` of the sampled points (`ResultsFolder.points`).
     grid
         The combinations (`Study.grid`).
     keys

@@ -60,8 +60,8 @@ class TalksSpace:
         The ascending indices of the Pareto-optimal packages among those not vetoed.
     offers
         Round by round.
-    agreed, final
-        The index of the agreed package, or -1, and both sides' gains from it on the day of agreement.
+    agreed
+        The index of the agreed package, or -1.
     solutions
         As `analysis.talks.negotiation.solutions` gives them.
     """
@@ -72,7 +72,6 @@ class TalksSpace:
     front: Ints
     offers: tuple[Offer, ...]
     agreed: int
-    final: Floats
     solutions: Mapping[str, Any]
 
     @property
@@ -92,7 +91,6 @@ def talks_space(setting: Setting, course: Course) -> TalksSpace:
         np.asarray(places[pareto_front(gains[places])]) if len(places) else places,
         tuple(_offers(setting.space.codes, course.rows)),
         first.agreed if first.outcome == AGREED else -1,
-        first.final[first.agreed, PRINCIPALS],
         solutions(setting, first),
     )
 

@@ -301,11 +301,9 @@ def _definitions(own: str, number: NamedEstimate) -> Iterator[tuple[str, str, st
     yield from ((own + end, _tex(text), "") for end, text in texts.items() if text)
 
 
-def number_files(
-    numbers: Mapping[str, NamedEstimate], document: str = "report", scoped: bool = False
-) -> dict[str, bytes]:
+def number_files(numbers: Mapping[str, NamedEstimate], scoped: bool = False) -> dict[str, bytes]:
     """Return the contents of ``numbers.json`` and ``numbers.tex`` by file name; see `numbers_tex`."""
-    return {JSON: numbers_json(numbers).encode(), TEX: numbers_tex(numbers, document, scoped).encode()}
+    return {JSON: numbers_json(numbers).encode(), TEX: numbers_tex(numbers, "report", scoped).encode()}
 
 
 def read_numbers(path: Path) -> dict[str, NamedEstimate]:

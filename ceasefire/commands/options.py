@@ -13,6 +13,7 @@ from typing import Any
 import click
 from click import Choice, FloatRange, IntRange, option
 
+from environment.frameworks.names import PLAN
 from environment.support.platforms import shell_join
 
 SECTIONS = (
@@ -165,6 +166,25 @@ setting = option(
     metavar="KEY=VALUE",
 )
 seed_option = option("--seed", help="Random seed, from 0 to 2**64 - 1.", type=Seed(), default="1")
+framework_option = option(
+    "--framework",
+    help="Response framework: a built-in name or a TOML file. [default: plan]",
+    default=PLAN,
+    show_default=False,
+)
+study_framework_option = option(
+    "--framework",
+    help="Response framework: a built-in name or a TOML file. [default: set by the study, otherwise plan]",
+    metavar="NAME",
+)
+study_scenario_option = option(
+    "--scenario",
+    help="Scenario (a set of parameter values): a built-in name or a TOML file. [default: set by the study]",
+    metavar="NAME",
+)
+country_option = option(
+    "--country", help="Use only the events in this country (may be repeated).", multiple=True, metavar="NAME"
+)
 scenario_option = option(
     "--scenario",
     help="Scenario (a set of parameter values): a built-in name or a TOML file.",

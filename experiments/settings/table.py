@@ -17,7 +17,7 @@ from environment.frameworks.text import describe_key
 from environment.parameters import ATTACK_LOSS, COMBINED, PARTNERS, VIOLATORS, Spec, devices_last, schema
 from experiments.settings import what_if_keys, what_ifs
 from experiments.settings.labels import label_of
-from experiments.settings.plain_names import DAYS, INCENTIVE, UNDERLYING, VIOLATOR, plain_specs, stored_key
+from experiments.settings.plain_names import DAYS, UNDERLYING, VIOLATOR, plain_specs, stored_key
 from experiments.settings.violators import violator_at
 from experiments.versioning import earlier_versions
 
@@ -60,27 +60,9 @@ class Setting:
     has_default: bool = True
 
     @property
-    def aliases(self) -> tuple[str, ...]:
-        """The setting's other names. A state is listed by its name, although other spellings work too."""
-        states = {state.iso3: state.name for state in tables.states()}
-        parts = self.key.split(".")
-        names = (INCENTIVE, parts[-1], ".".join(states.get(part, part) for part in parts))
-        return tuple(name for name in names if name != self.key and key_of(name) == self.key)
-
-    @property
     def label(self) -> str:
         """The short name for readers."""
         return label_of(self.key).text
-
-    @property
-    def display_unit(self) -> str:
-        """The unit in which readers see the values, such as "%" or "hours"; empty if there is none."""
-        return label_of(self.key).unit
-
-    @property
-    def parameters(self) -> frozenset[str]:
-        """The parameters that the setting sets or resets."""
-        return parameters_of(self.key)
 
     @property
     def bounds(self) -> Bounds | None:

@@ -7,10 +7,8 @@ reported for a low and a high incentive.
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping
-from typing import Any
 
-from environment.parameters import ATTACK_LOSS, BESIDE, attack_losses
+from environment.parameters import ATTACK_LOSS, attack_losses
 
 LOSS = ATTACK_LOSS
 """Key of the parameter that sets Russia's incentive to attack: the hourly cost of a major attack."""
@@ -29,11 +27,3 @@ def violator_at(loss: float, beside: float = 1.0) -> str:
     types = attack_losses(beside)
     distance = {name: abs(math.log(max(loss, 1e-9) / typical)) for name, typical in types.items()}
     return min(distance, key=distance.__getitem__)
-
-
-def describe_violator(values: Mapping[str, Any]) -> str:
-    """Return a label for Russia's incentive to attack, with the attack cost if that is not a standard value."""
-    loss, beside = float(values[LOSS]), float(values[BESIDE])
-    name = violator_at(loss, beside)
-    exact = math.isclose(loss, attack_losses(beside)[name], rel_tol=0.02)
-    return f"{name} motivated" + ("" if exact else f" ({LOSS} {loss:g})")

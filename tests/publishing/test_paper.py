@@ -322,7 +322,6 @@ def test_the_result_with_all_assumptions_varied_stands_beside_the_calibrated_one
     assert "10 points on average (90% interval −4 to 53)" in built.text("whole")
     assert "yearly risk of direct war is 1.1% (0.0 to 4.1)." in built.text("whole")
     assert "under some they do harm" in built.text("whole-lead")
-    assert built.numbers["all-assumptions.renounced-day"].value == 14
     assert (
         built.files["tables/all-assumptions.csv"].decode().splitlines()[3].endswith(",1.1 (0.0 to 4.1),0.5")
     )

@@ -146,11 +146,6 @@ class Selection:
         """The seed of the runs."""
         return DEFAULT_SEED if self.study.seed is None else self.study.seed
 
-    @property
-    def estimates(self) -> dict[Key, Estimate]:
-        """Every row as an estimate with its Monte Carlo interval."""
-        return {key: row.bare for key, row in self.rows.items()}
-
     def row(self, quantity: str, violator: str, case: str = AGREED) -> Estimate:
         """Return the estimate of a quantity for one incentive and case. All its fields are NaN if it is unavailable.
 

@@ -85,15 +85,6 @@ def effect_part(
     return Paired.ratio(upper - lower, control).by_block(blocks).to_estimate(confidence, few)
 
 
-def mean_difference(
-    treated: Floats, control: Floats, few: int = 0, confidence: float = CONFIDENCE, blocks: Blocks = None
-) -> Estimate:
-    """Estimate the paired difference of two means, with a skewness-corrected t interval."""
-    if len(control) < 2:
-        return NOTHING
-    return Paired.mean(treated - control).by_block(blocks).to_estimate(confidence, few)
-
-
 def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequence[str]) -> pd.DataFrame:
     """Return `effects_in` for runs that have no table of estimates yet."""
     return effects_in(EstimateTable(runs, parameters), runs, outcomes)

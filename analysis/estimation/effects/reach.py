@@ -108,10 +108,6 @@ class ResponseCurve:
         influence = np.nan_to_num(-self.sign * ratio.influence, posinf=0.0, neginf=0.0)
         return Paired(self.improvement()[0], influence).by_block(self.blocks)
 
-    def influence(self) -> Floats:
-        """Return the influence of each replication, or block, on the improvement at each parameter value."""
-        return self.paired().influence
-
     def grouped(self) -> ResponseCurve:
         """Return the curve with its rows summed by block and, if there are many, into `GROUPS` groups."""
         if self.blocks is not None:

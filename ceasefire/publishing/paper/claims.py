@@ -59,10 +59,7 @@ FORMS: Mapping[str, str] = {
     "pct": "{percent}%",
     "pctci": "{percent}% {percent_interval}",
     "pts": "{percent_points} {percent_interval}",
-    "less-ci": "{less_text} {less_interval}",
     "less-pct": "{less_percent}%",
-    "less-pctci": "{less_percent}% {less_percent_interval}",
-    "less-pts": "{less_percent_points} {less_percent_interval}",
     "signed": "{signed_text} {interval}",
     "change": "{signed_percent}% {percent_interval}",
     "more": "{signed_percent_points} {percent_interval}",
@@ -72,10 +69,7 @@ FORMS: Mapping[str, str] = {
     "less-points": "{less_whole_points}",
     "signed-points": "{signed_whole_points}",
     "signed-whole": "{signed_whole}",
-    "between": "{percent_low} to {percent_high}",
     "span": "{percent_low} to {percent_high}%",
-    "spanpts": "{percent_low} to {percent_high} points",
-    "ends": "{plain_range}",
     "hundred": "{percent}",
     "guess": "{percent} {percent_range}",
     "guesspct": "{percent}% {percent_range}",
@@ -263,15 +257,12 @@ def texts_of(number: NamedEstimate) -> dict[str, str]:
     }
     if math.isnan(number.low):
         return texts | {
-            "plain_range": "",
             "percent_range": "",
             "named_range": "(too few runs for an interval)",
             "extent": "needs more runs for an interval",
         }
     ends = "{percent_low} to {percent_high}".format_map(texts)
-    plain = " to ".join(typeset(end, number.digits) for end in (number.low, number.high))
     return texts | {
-        "plain_range": plain,
         "percent_range": f"({ends})",
         "named_range": f"({INTERVAL} {ends})",
         "extent": f"runs from {ends} ({INTERVAL})",
@@ -280,7 +271,7 @@ def texts_of(number: NamedEstimate) -> dict[str, str]:
 
 def _number(form: str, number: NamedEstimate) -> str:
     texts = texts_of(number)
-    for key in ("percent", "less_percent", "signed_percent", "whole", "less_whole", "signed_whole"):
+    for key in ("percent", "signed_percent", "whole", "less_whole", "signed_whole"):
         texts[f"{key}_points"] = f"{texts[key]} point{'' if texts[key].strip('+−') == '1' else 's'}"
     return form.format(**texts).rstrip()
 

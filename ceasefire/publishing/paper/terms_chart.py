@@ -19,8 +19,6 @@ type Numbers = Mapping[str, NamedEstimate]
 
 SHARE_STEP = 0.05
 """The share of sets with a sign is rough, so it is rounded to a multiple of this."""
-RELIABLE_SHARE = 0.9
-"""The rounded share from which a sign is said to hold."""
 TEXT_SIZE = 8
 SIGN_COLUMN, RISK_COLUMN, ASSUMPTION_COLUMN = 0.06, 0.3, 0.46
 """The positions of the columns beside the plot, as shares of their panel's width."""

@@ -192,13 +192,6 @@ class Unit:
         )
         return float(-math.expm1(-RUSSIA_MAJORANT * TICK_HOURS / 24.0) * rate / RUSSIA_MAJORANT)
 
-    def violence(self, state: UnitState) -> float:
-        """Return the intensity of violence: the violation's severity times its sector's share of the line."""
-        i = state.active
-        if i < 0:
-            return 0.0
-        return float(self.world.share[self.places[i]] * self.world.level["severity"][state.sectors[i].level])
-
     def exposed(self, i: int, level: int) -> float:
         """Return the reputational cost of being identified as the perpetrator of a violation at `level` (R30)."""
         return float(exposure(self.world.known[level], self.world.credence[self.places[i]], 1.0))

@@ -12,7 +12,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ceasefire.solvers.exact import kernels
-from ceasefire.solvers.exact.joint import NOTHING, Joint, core
+from ceasefire.solvers.exact.joint import NOTHING, UTILITY, Joint, core
 from environment.errors import CeasefireError
 
 type Floats = NDArray[np.float64]
@@ -84,7 +84,7 @@ def step(joint: Joint, old: Values, new: Values, policy: Policy, component: int,
     policy
         Followed if `follow`, else filled with the optimal decisions.
     component
-        Index into ``COMPONENTS`` of the reward to accumulate.
+        The reward to accumulate: `UTILITY` or `NOTHING`.
     """
     sides, slow = joint.sides, joint.slow
     flipped = joint.index.T
@@ -164,7 +164,6 @@ def iterate(
     joint: Joint,
     tolerance: float,
     policy: Policy | None = None,
-    component: int = 0,
     report: Callable[[int, float], None] | None = None,
 ) -> IterationResult:
     """Run value iteration until the initial state's value is within `tolerance`, and return the result.
@@ -178,11 +177,9 @@ def iterate(
     joint
         The problem.
     tolerance
-        Half the width of the bound at the start, in the component's unit.
+        Half the width of the bound at the start, in units of utility.
     policy
         Policy to evaluate; by default the optimal one is computed.
-    component
-        An index of ``COMPONENTS``.
 
     Raises
     ------
@@ -196,7 +193,7 @@ def iterate(
     factor = joint.gamma / (1.0 - joint.gamma)
     begun = old.neither[start].copy()
     for tick in range(1, PATIENCE + 1):
-        step(joint, old, new, chosen, component, follow)
+        step(joint, old, new, chosen, UTILITY, follow)
         tables = zip((*new.places, new.neither), (*old.places, old.neither), strict=True)
         edges = [kernels.spread(a, b) for a, b in tables if a.size]
         low, high = min(e[0] for e in edges), max(e[1] for e in edges)

@@ -25,10 +25,8 @@ type Floats = NDArray[np.float64]
 type Ints = NDArray[np.int32]
 type Calls = tuple[tuple[int, int, int], ...]
 
-COMPONENTS = ("utility", "violence", "war", "cost")
-"""The rewards that can be accumulated: the violator's utility, violence, direct wars and the responders' effort."""
-NOTHING = len(COMPONENTS)
-"""Index of an all-zero reward, used to apply the transitions without adding any reward."""
+UTILITY, NOTHING = range(2)
+"""The reward components: the violator's utility, and zero, which applies the transitions without any reward."""
 
 
 class Ticks(NamedTuple):
@@ -143,16 +141,10 @@ def build(world: World, responders: tuple[Responder, ...], alone: bool = False) 
     return core(joint) if alone else joint
 
 
-def _after_ending(world: World, intensity: float) -> float:
-    """Return the discounted violence, in line-days, of a war of constant intensity after the cease-fire ends."""
-    return float(intensity * 365.0 / world.p.payoff_discount_per_year)
-
-
 def _side(unit: Unit, calls: dict[Calls, int]) -> Side:
-    world, p = unit.world, unit.world.p
+    p = unit.world.p
     space = explore(unit) if unit.places else _empty_unit(unit)
     n, sectors = len(space.states), max(1, len(unit.places))
-    war = _after_ending(world, p.war_intensity)
     tick_rows = [halted for pair in space.ticks for halted in pair]
     answer_rows = [answer for node in space.answers for answer in node]
     begins = (
@@ -163,7 +155,7 @@ def _side(unit: Unit, calls: dict[Calls, int]) -> Side:
     for number, ways in enumerate(space.begins):
         for place, (utility, survives, to) in enumerate(ways):
             where = (number, *divmod(place, HIGHEST))
-            begins[0][(slice(None), *where)] = _reward(utility, survives, 0.0, war)
+            begins[0][UTILITY][where] = utility
             begins[1][where], begins[2][where] = survives, to
     values = np.array(
         [unit.values(i) for i in range(len(unit.places))] or [[1.0] * p.opportunities_value_points]
@@ -174,16 +166,14 @@ def _side(unit: Unit, calls: dict[Calls, int]) -> Side:
     )
     for i, state in enumerate(space.states):
         if state.active >= 0:
-            flows[0, i] = [unit.flow(state, value) * hours for value in values[state.active]]
-            flows[1, i] = unit.violence(state) * hours / 24.0
+            flows[UTILITY, i] = [unit.flow(state, value) * hours for value in values[state.active]]
     collapse = np.zeros((NOTHING + 1, *values.shape))
-    collapse[0] = p.payoff_collapse * values
-    collapse[1] = _after_ending(world, p.endings_collapse_intensity)
+    collapse[UTILITY] = p.payoff_collapse * values
     return Side(
         unit=unit,
         space=space,
-        ticks=_branches(tick_rows, calls, war),
-        answers=_branches(answer_rows, calls, war),
+        ticks=_branches(tick_rows, calls),
+        answers=_branches(answer_rows, calls),
         begins=begins,
         violates=np.array([s.active >= 0 for s in space.states]),
         levels=np.array([max([0, *(s.level for s in state.sectors)]) for state in space.states], np.int32),
@@ -200,18 +190,15 @@ def _empty_unit(unit: Unit) -> StateSpace:
     return StateSpace([state], [], {unit.key(state): 0}, {}, [([still], [])], [], [()])
 
 
-def _reward(utility: float, survives: float, cost: float, war: float) -> tuple[float, ...]:
-    return utility, (1.0 - survives) * war, 1.0 - survives, cost, 0.0
-
-
-def _branches(rows: list[list[Any]], calls: dict[Calls, int], war: float) -> Ticks:
+def _branches(rows: list[list[Any]], calls: dict[Calls, int]) -> Ticks:
     pointer = np.concatenate([[0], np.cumsum([len(row) for row in rows])]).astype(np.int32)
     flat = [branch for row in rows for branch in row]
 
     def number(made: Calls) -> int:
         return calls.setdefault(tuple(sorted(made)), len(calls))
 
-    rewards = [_reward(b.utility, b.survives, b.cost, war) for b in flat]
+    reward = np.zeros((NOTHING + 1, len(flat)))
+    reward[UTILITY] = [b.utility for b in flat]
     return Ticks(
         pointer=pointer,
         chance=np.array([b.chance for b in flat], float),
@@ -220,7 +207,7 @@ def _branches(rows: list[list[Any]], calls: dict[Calls, int], war: float) -> Tic
         after=np.array([number(b.after) for b in flat], np.int32),
         survives=np.array([b.survives for b in flat], float),
         to=np.array([b.to for b in flat], np.int32),
-        reward=np.ascontiguousarray(np.array(rewards, float).reshape(-1, NOTHING + 1).T),
+        reward=reward,
     )
 
 

@@ -28,14 +28,7 @@ class Equilibrium(NamedTuple):
     payoffs: tuple[float, float]
 
 
-class Equilibria(NamedTuple):
-    """All extreme equilibria, and whether some belong to a continuum (the game is degenerate there)."""
-
-    equilibria: tuple[Equilibrium, ...]
-    degenerate: bool
-
-
-def equilibria(a: Floats, b: Floats) -> Equilibria:
+def equilibria(a: Floats, b: Floats) -> tuple[Equilibrium, ...]:
     """Return all extreme Nash equilibria of a bimatrix game, by vertex enumeration.
 
     Parameters
@@ -63,11 +56,7 @@ def equilibria(a: Floats, b: Floats) -> Equilibria:
             if x.sum() > TOLERANCE and y.sum() > TOLERANCE and mine | theirs == everything:
                 p, q = x / x.sum(), y / y.sum()
                 result.append(Equilibrium(p, q, (float(p @ a @ q), float(p @ b @ q))))
-    shared = any(
-        np.allclose(e.row, f.row) or np.allclose(e.column, f.column)
-        for e, f in itertools.combinations(result, 2)
-    )
-    return Equilibria(tuple(sorted(result, key=lambda e: tuple(-e.row) + tuple(-e.column))), shared)
+    return tuple(sorted(result, key=lambda e: tuple(-e.row) + tuple(-e.column)))
 
 
 def _positive(matrix: Floats) -> Floats:

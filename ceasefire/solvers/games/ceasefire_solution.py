@@ -86,19 +86,15 @@ def solve_ceasefire(
     levels: tuple[int, ...] = (4, EXPANDED_LEVEL),
     belief: float | None = None,
     stakes: Stakes | None = None,
-    sector: int | None = None,
-    noises: tuple[float, ...] = NOISES,
 ) -> dict[str, Any]:
     """Solve a scenario's game between Russia and the coalition, with and without commitment.
 
     Parameters
     ----------
-    scenario, levels, stakes, sector
+    scenario, levels, stakes
         As for `case_parameters`.
     belief
         Russia's prior that the coalition is resolute; None takes the reliability of the state that leads the last tier.
-    noises
-        Probabilities that Russia misreads the commitment, each between 0 and 0.5 exclusive.
 
     Returns
     -------
@@ -112,7 +108,7 @@ def solve_ceasefire(
         If the levels are invalid or make the game too large to solve.
     """
     stakes = stakes or shipped_stakes()
-    case = case_parameters(scenario, stakes=stakes, sector=sector, levels=levels)
+    case = case_parameters(scenario, stakes=stakes, levels=levels)
     game = ceasefire_game(case, 0.0, stakes)
     flat = flatten(game)
     if len(flat.sets) > MOST_SETS:
@@ -139,7 +135,7 @@ def solve_ceasefire(
         "as_promised": _outcome(flat, promised),
         "best_announced": _best_announced(flat, n, spe),
         "in_doubt": in_doubt(case, prior, stakes),
-        "seen": _observed_commitment(_plans(flat, spe, n), noises, stakes.tremble.value) if n else None,
+        "seen": _observed_commitment(_plans(flat, spe, n), stakes.tremble.value) if n else None,
     }
 
 
@@ -288,12 +284,12 @@ def trembling(payoffs: Floats, chance: float) -> Floats:
     return trembled
 
 
-def _observed_commitment(plans: Plans, noises: tuple[float, ...], tremble: float) -> dict[str, Any]:
+def _observed_commitment(plans: Plans, tremble: float) -> dict[str, Any]:
     """Return the value of commitment when Russia observes it perfectly, with noise, or not at all."""
     a, b = trembling(plans.coalition, tremble), trembling(plans.russia, tremble)
-    blind = [(float(e.row[0]), *e.payoffs) for e in equilibria(a, b).equilibria]
+    blind = [(float(e.row[0]), *e.payoffs) for e in equilibria(a, b)]
     rows = []
-    for noise in noises:
+    for noise in NOISES:
         outcomes = [(float(e.row[0]), *e.payoffs) for e in equilibria_observed(a, b, noise)]
         rows.append({"noise": noise} | _ranged(outcomes))
     perfect = max((float(a[i, i]), float(b[i, i]), i) for i in (0, 1))

@@ -7,7 +7,6 @@ numbering: first each player's empty sequence, then the actions of each informat
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -16,12 +15,9 @@ from numpy.typing import NDArray
 from scipy import sparse
 
 from ceasefire.solvers.games.tree import Chance, End, Game, Move, Node
-from environment.errors import BadInput, nearest
 
 type Floats = NDArray[np.float64]
 type Ints = NDArray[np.int64]
-type Profile = Mapping[str, Mapping[str, float]]
-"""Probability of each action at each information set, by name."""
 
 
 @dataclass(frozen=True)
@@ -63,31 +59,6 @@ class Flat:
     def players(self) -> int:
         """The number of players."""
         return len(self.game.players)
-
-    def behaviour(self, profile: Profile) -> Floats:
-        """Convert named action probabilities to a vector over sequences, with 1 for the empty sequences.
-
-        Raises
-        ------
-        BadInput
-            If an information set or action is missing or unknown, or the probabilities are invalid.
-        """
-        vector = np.ones(self.size)
-        known = {s.name for s in self.sets}
-        for name in profile:
-            if name not in known:
-                raise BadInput(
-                    "information set", name, "a name used in the game", nearest=nearest(name, known)
-                )
-        for each in self.sets:
-            odds = profile.get(each.name)
-            if odds is None or set(odds) != set(each.actions):
-                raise BadInput(f"strategy at {each.name}", odds, f"a probability for each of {each.actions}")
-            values = np.array([float(odds[a]) for a in each.actions])
-            if not (values >= 0.0).all() or abs(values.sum() - 1.0) > 1e-6:
-                raise BadInput(f"strategy at {each.name}", dict(odds), "probabilities that sum to 1")
-            vector[each.span] = values / values.sum()
-        return vector
 
     def named(self, behaviour: Floats) -> dict[str, dict[str, float]]:
         """Convert a strategy vector to action probabilities keyed by information set and action."""

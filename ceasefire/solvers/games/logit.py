@@ -35,8 +35,6 @@ class Logit(NamedTuple):
 
     precision: float  # lambda, per unit of payoff
     behaviour: Floats  # (S,)
-    residual: float  # largest difference between a probability and its logit response
-    steps: int  # along the branch
 
 
 class _System:
@@ -76,33 +74,6 @@ class _System:
         jacobian: Floats = np.eye(size) - precision * self.gains(moved).imag / TINY
         return jacobian
 
-    def residual(self, odds: Floats, precision: float) -> float:
-        """Return the largest difference between an action's probability and its logit response."""
-        answer = self.behaviour(precision * self.gains(odds))
-        return float(np.abs(answer - self.behaviour(odds)).max(initial=0.0))
-
-
-def logit_equilibrium(flat: Flat, precision: float) -> Logit:
-    """Return the logit quantal response equilibrium at a given precision, on the principal branch.
-
-    Parameters
-    ----------
-    flat
-        The game.
-    precision
-        lambda, 0 or more, per unit of payoff.
-
-    Raises
-    ------
-    BadInput
-        If the precision is negative or cannot be reached numerically.
-    """
-    equilibrium = logit_limit(flat, precision)
-    if equilibrium.precision < precision:
-        allowed = f"at most about {equilibrium.precision:.3g} here: the branch could not be followed further"
-        raise BadInput("lambda", precision, allowed)
-    return equilibrium
-
 
 def logit_limit(flat: Flat, most: float) -> Logit:
     """Return the logit equilibrium at precision `most`, or at the highest precision that can be reached numerically.
@@ -128,20 +99,20 @@ def logit_limit(flat: Flat, most: float) -> Logit:
         raise BadInput("lambda", most, "a number from 0 up")
     system = _System(flat)
     if not len(system.free) or most == 0.0:
-        return Logit(most, flat.uniform(), 0.0, 0)
-    point, steps = _follow(system, most)
+        return Logit(most, flat.uniform())
+    point = _follow(system, most)
     odds, reached = point[:-1], float(point[-1])
-    return Logit(reached, system.behaviour(odds), system.residual(odds, reached), steps)
+    return Logit(reached, system.behaviour(odds))
 
 
-def _follow(system: _System, target: float) -> tuple[Floats, int]:
-    """Trace the equilibrium branch towards the target precision; return the point reached and the number of steps."""
+def _follow(system: _System, target: float) -> Floats:
+    """Trace the equilibrium branch towards the target precision, and return the point reached."""
     point = np.zeros(len(system.free) + 1)
     upwards = np.append(np.zeros(len(system.free)), 1.0)
     ahead = _tangent(system, point, upwards)
     assert ahead is not None, "at lambda 0 the system is the identity"
     step = FIRST_STEP * min(1.0, target)
-    for number in range(1, MOST_STEPS + 1):
+    for _ in range(MOST_STEPS):
         corrected = _correct(system, point + step * ahead, ahead)
         after = None if corrected is None else _tangent(system, corrected, ahead)
         settled = None
@@ -149,7 +120,7 @@ def _follow(system: _System, target: float) -> tuple[Floats, int]:
             share = (target - point[-1]) / (corrected[-1] - point[-1])
             settled = _settle(system, point + share * (corrected - point), target)
         if settled is not None:
-            return settled, number
+            return settled
         if (
             corrected is None
             or after is None
@@ -161,7 +132,7 @@ def _follow(system: _System, target: float) -> tuple[Floats, int]:
                 break
         else:
             point, ahead, step = corrected, after, step * GROWTH
-    return point, number
+    return point
 
 
 def _tangent(system: _System, point: Floats, before: Floats) -> Floats | None:

@@ -64,4 +64,4 @@ def observed(a: Floats, b: Floats, noise: float) -> ObservedCommitment:
 def equilibria_observed(a: Floats, b: Floats, noise: float) -> tuple[Equilibrium, ...]:
     """Return all extreme equilibria when the follower's signal of the leader's plan is noisy but informative."""
     seen = observed(a, b, noise)
-    return equilibria(seen.leader, seen.follower).equilibria
+    return equilibria(seen.leader, seen.follower)

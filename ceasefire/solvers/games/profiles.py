@@ -137,8 +137,3 @@ def incentives(flat: Flat, behaviour: Floats) -> Floats:
 def nash_conv(flat: Flat, behaviour: Floats) -> float:
     """Return NashConv, the sum of the players' gains from best responses, which is 0 only at an equilibrium."""
     return float(incentives(flat, behaviour).sum())
-
-
-def exploitability(flat: Flat, behaviour: Floats) -> float:
-    """Return the players' mean gain from switching to a best response."""
-    return nash_conv(flat, behaviour) / flat.players

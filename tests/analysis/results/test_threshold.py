@@ -73,13 +73,6 @@ def test_the_share_deterred_rises_from_zero_and_is_half_at_the_threshold():
     assert f"{threshold:.3f}" in threshold_sentence(scenario, threshold)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("guess", [0.0, 0.18, 0.9])
-def test_a_guess_does_not_move_the_threshold(guess):
-    scenario = resolve()
-    assert reliability_threshold(scenario, guess) == pytest.approx(reliability_threshold(scenario), abs=2e-7)
-
-
 def test_the_critical_value_is_where_carrying_on_turns_positive():
     scenario = resolve("multi-tier", settings={"reliability": 0.6, "rules.russia": "rational"})
     russia = compose(scenario, keep_log=False).parties.leaderships[RUSSIA]

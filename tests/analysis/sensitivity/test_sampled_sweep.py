@@ -22,13 +22,12 @@ from analysis.sensitivity.outputs import Outputs, outputs, relative
 from analysis.sensitivity.over_draws import spread
 from analysis.sensitivity.regions import chance_sentence, region, region_sentence, regions
 from analysis.sensitivity.reversals import Reversal, reversal_lines, reversals
-from analysis.storage.results_folder import open_unchecked
+from analysis.storage.results_folder import open_results, open_unchecked
 from analysis.wording.setting_words import setting_name
 from ceasefire.commands.sweep_sampled import band_line, print_sampled
 from environment.errors import BadInput
 from experiments.designs.study import Study, parse_study
 from experiments.storage.integrity import inspect_folder
-from experiments.storage.points import read_points
 from experiments.storage.store import load
 from experiments.sweep import locked_sweep
 from tests.support.exhibits import statements
@@ -113,7 +112,7 @@ def test_screening_distinguishes_influential_parameters_from_noise(tmp_path):
     assert fall.loc["reliability", "strength"] == pytest.approx(8, rel=0.1)  # 10 x 0.8
     assert fall.loc["cohesion.fatigue", "strength"] == 0
     assert np.isnan(fall.loc["cohesion.fatigue", "strength_low"])
-    points = pd.DataFrame(read_points(tmp_path / "m"))
+    points = open_results(tmp_path / "m").points()
     (found,) = outputs(load(tmp_path / "m"), points, concluded.study.grid(), list(KEYS), "violence")
     assert not found.war.any(), "no run of this toy ends in a direct war"
     assert any("Screening" in line and "unadjusted for the number of" in line for line in concluded.lines)
@@ -185,7 +184,7 @@ def test_reversals_find_where_better_attribution_raises_violence(attributed):
 @pytest.mark.slow
 def test_no_reversal_is_reported_where_attribution_always_helps(attributed):
     folder, concluded = attributed
-    points, grid = pd.DataFrame(read_points(folder)), concluded.study.grid()
+    points, grid = open_results(folder).points(), concluded.study.grid()
     found = outputs(load(folder), points, grid, list(KEYS), "violence")
     lines, tables = _regions([each.select((each.values["war.intensity"] < 1.9).to_numpy()) for each in found])
     assert not tables["reversals"]["weakens"].any()

@@ -94,7 +94,7 @@ def test_the_command_writes_the_figure_and_refuses_a_file(tmp_path):
 def test_refused_packages_are_not_plotted_and_an_empty_zone_can_be_plotted():
     gains, nothing = np.array([[0.5, 0.5], [REFUSED, 1.0], [0.2, -0.1]]), np.zeros(3, np.bool_)
     offers = (Offer(1, 1, "Ukraine"), Offer(2, 0, "Russia"))
-    seen = TalksSpace(gains, nothing, nothing, np.empty(0, np.int64), offers, -1, np.full(2, np.nan), {})
+    seen = TalksSpace(gains, nothing, nothing, np.empty(0, np.int64), offers, -1, {})
     assert seen.drawn.tolist() == [True, False, True]
     svg = draw_talks_space(seen, "")["space.svg"].decode()
     assert "offered by Russia" in svg and "offered by Ukraine" not in svg
@@ -123,7 +123,7 @@ def test_the_error_of_the_zone_is_small(negotiated):
 def test_labels_of_rounds_do_not_overlap_and_the_zone_stands_out_among_refused_packages(last):
     gains = np.array([[0.5, 0.5], [0.501, 0.499], [-0.2, 1.0], *[[REFUSED, 0.0]] * 3000])
     offers = (Offer(2, 0, "Russia"), Offer(45, last, "Ukraine"))
-    seen = TalksSpace(gains, np.ones(len(gains), bool), zone(gains), np.arange(3), offers, -1, gains[0], {})
+    seen = TalksSpace(gains, np.ones(len(gains), bool), zone(gains), np.arange(3), offers, -1, {})
     axes = plot_talks_space(Figure().subplots(), seen)
     axes.figure.draw_without_rendering()
     first, second = map(Text.get_window_extent, axes.texts)

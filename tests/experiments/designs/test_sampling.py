@@ -8,6 +8,7 @@ import warnings
 from typing import Any
 
 import numpy as np
+import pandas as pd
 import pytest
 
 from analysis.results.sampled_results import SampledResults
@@ -19,7 +20,7 @@ from experiments.designs.sampling import Sample, draw, signed, uncertain
 from experiments.designs.study import Study, load_study, override, parse_study
 from experiments.designs.toml_text import study_toml
 from experiments.storage.integrity import inspect_folder
-from experiments.storage.points import points_csv, read_points
+from experiments.storage.points import points_csv
 from experiments.sweep import design_of
 from experiments.uncertainty import posterior
 from experiments.uncertainty.parameter_sets import ordered_draws
@@ -196,7 +197,7 @@ def test_posterior_draws_are_crossed_with_a_grid_that_overrides_them(tmp_path, m
 def test_the_points_are_stored_and_read_without_drawing_them(tmp_path):
     study = study_of({"method": "morris", "size": 2, "keys": KEYS})
     (tmp_path / "points.csv").write_text(points_csv(study), "utf-8")
-    placed = read_points(tmp_path)
+    placed = [*pd.read_csv(tmp_path / "points.csv").itertuples()]
     assert [each.row for each in placed] == [0] * 4 + [1] * 4
     assert placed[0].moved == "start" and {each.moved[1:] for each in placed[1:4]} == set(KEYS)
     before, after = study.rows()[0], study.rows()[1]

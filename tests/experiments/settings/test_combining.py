@@ -198,11 +198,11 @@ def test_the_cases_cover_every_shorthand_and_all_that_it_sets():
 def test_the_table_leads_every_name_to_one_row():
     rows = {row.key: row for row in all_settings()}
     assert len(rows) == len(all_settings())
-    assert [rows[key_of(name)].aliases for name in ("incentive", "days", "usa", "state.DE.strength")] == [
-        ("incentive",), ("days",), ("usa",), ("state.Germany.strength",)
+    assert [rows[key_of(name)].key for name in ("incentive", "days", "state.DE.strength")] == [
+        "violator", "scenario.days", "state.DEU.strength"
     ]  # fmt: skip
-    assert rows["arrival_hours"].parameters == {EXTRA, MINIMUM}
-    assert rows["framework.tier_2.deadline_hours"].display_unit == "hours"
+    assert key_of("usa") in rows
+    assert parameters_of("arrival_hours") == {EXTRA, MINIMUM}
     assert all(0 < len(row.label) <= 60 for row in rows.values())
 
 

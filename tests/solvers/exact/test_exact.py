@@ -18,7 +18,7 @@ from agents.reasoning.policy import load, save
 from agents.reasoning.reliability import tier_probabilities
 from ceasefire.solvers.exact.chain import HIGHEST, SectorState, Unit, UnitState
 from ceasefire.solvers.exact.iteration import Policy, iterate
-from ceasefire.solvers.exact.joint import COMPONENTS, Joint, build
+from ceasefire.solvers.exact.joint import Joint, build
 from ceasefire.solvers.exact.policy_text import policy_sentences
 from ceasefire.solvers.exact.responses import outcomes, shared_reliability
 from ceasefire.solvers.exact.slow import slow_states
@@ -482,17 +482,6 @@ def test_many_tiers_delivered_at_once_are_all_counted():
     joint = build(scenario.world, compose(scenario, keep_log=False).parties.responders)
     most = sum(int(side.ticks.wears.max()) for side in joint.sides)
     assert most >= 4 and len(joint.slow.wear) == most + 1
-
-
-@pytest.mark.long
-def test_violence_war_and_cost_are_evaluated_separately():
-    """Forces engage shelling here, because otherwise the optimal violator avoids any risk of war."""
-    _, solution = solved("multi-tier", SMALL | {"measures.reassurance_force_land.engages": 2}, alone=True)
-    worth = [
-        iterate(solution.joint, w, solution.result.policy, k) for k, w in ((1, 0.5), (2, 0.005), (3, 0.5))
-    ]
-    assert len(COMPONENTS) == 4 and all(found.value > 0.0 for found in worth)
-    assert worth[1].value < 1.0
 
 
 @pytest.mark.long

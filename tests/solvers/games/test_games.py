@@ -13,13 +13,12 @@ from ceasefire.solvers.games.bimatrix import equilibria
 from ceasefire.solvers.games.commitment import answered, best_announced
 from ceasefire.solvers.games.flat import Flat, Floats, flatten
 from ceasefire.solvers.games.gambit import efg, exact
-from ceasefire.solvers.games.logit import logit_equilibrium, logit_limit
+from ceasefire.solvers.games.logit import logit_limit
 from ceasefire.solvers.games.noisy_commitment import confusion, observed
 from ceasefire.solvers.games.profiles import (
     action_values,
     best_response,
     expected,
-    exploitability,
     incentives,
     nash_conv,
     responding,
@@ -30,6 +29,7 @@ from tests.solvers.games import game_trees as trees
 from tests.solvers.games.game_normal_form import normal_form
 from tests.solvers.games.game_references import all_payoffs, observed_tree, stackelberg
 from tests.solvers.games.game_zero_sum import zero_sum
+from tests.support.logit import logit_equilibrium, residual
 
 LEADER, FOLLOWER = np.array([[5.0, 3.0], [6.0, 4.0]]), np.array([[2.0, 1.0], [3.0, 4.0]])
 
@@ -84,26 +84,12 @@ def test_an_invalid_tree_is_refused(build, words):
         Game("Wrong", ("A", "B"), build())
 
 
-def test_an_invalid_strategy_is_refused():
-    flat = flatten(trees.signorino(0, 1, -1, -1, 0))
-    good = {"A": {"status quo": 0.5, "attack": 0.5}, "B": {"capitulate": 1.0, "war": 0.0}}
-    assert flat.named(flat.behaviour(good)) == good
-    for wrong, words in (
-        ({"A": good["A"]}, "strategy at B"),
-        (good | {"C": {}}, "information set"),
-        (good | {"B": {"capitulate": 0.7, "war": 0.7}}, "sum to 1"),
-        (good | {"B": {"capitulate": 1.0}}, "strategy at B"),
-    ):
-        with pytest.raises(BadInput, match=words):
-            flat.behaviour(wrong)
-
-
 def test_solvers_refuse_what_they_cannot_solve():
     kuhn = trees.kuhn()
     with pytest.raises(BadInput, match="perfect information"):
         subgame_perfect(kuhn)
     with pytest.raises(BadInput, match="lambda"):
-        logit_equilibrium(flatten(kuhn), -1.0)
+        logit_limit(flatten(kuhn), -1.0)
     with pytest.raises(BadInput, match="9 by 9"):
         equilibria(np.zeros((10, 10)), np.zeros((10, 10)))
     with pytest.raises(BadInput, match="noise"):
@@ -143,7 +129,7 @@ def test_exploitability_is_zero_at_equilibrium_and_known_for_uniform_play():
     solved = zero_sum(flat).behaviour
     assert abs(nash_conv(flat, solved)) < 1e-12
     uniform = flat.uniform()
-    assert exploitability(flat, uniform) == pytest.approx(11 / 24), "known for uniform play in Kuhn's poker"
+    assert nash_conv(flat, uniform) / 2 == pytest.approx(11 / 24), "known for uniform play in Kuhn's poker"
     assert (incentives(flat, uniform) > 0.0).all()
 
 
@@ -182,19 +168,19 @@ def test_enumerated_equilibria_are_mutual_best_responses_and_odd_in_number(seed)
     rng = np.random.default_rng(seed)
     a, b = rng.normal(size=(2, 4, 3 + seed % 3))
     found = equilibria(a, b)
-    assert len(found.equilibria) % 2 == 1 and not found.degenerate
-    for e in found.equilibria:
+    assert len(found) % 2 == 1
+    for e in found:
         assert e.row.sum() == pytest.approx(1.0) and e.column.sum() == pytest.approx(1.0)
         assert (a @ e.column).max() == pytest.approx(e.payoffs[0], abs=1e-9)
         assert (e.row @ b).max() == pytest.approx(e.payoffs[1], abs=1e-9)
 
 
 def test_known_numbers_of_equilibria():
-    assert [len(equilibria(np.eye(n), np.eye(n)).equilibria) for n in (3, 4)] == [7, 15]  # one a support
-    pennies = equilibria(np.array([[1.0, -1], [-1, 1]]), np.array([[-1.0, 1], [1, -1]])).equilibria
+    assert [len(equilibria(np.eye(n), np.eye(n))) for n in (3, 4)] == [7, 15]  # one a support
+    pennies = equilibria(np.array([[1.0, -1], [-1, 1]]), np.array([[-1.0, 1], [1, -1]]))
     assert len(pennies) == 1 and pennies[0].row == pytest.approx([0.5, 0.5])
     flat = np.zeros((2, 2))
-    assert equilibria(flat, flat).degenerate and len(equilibria(flat, flat).equilibria) == 4
+    assert len(equilibria(flat, flat)) == 4
 
 
 @pytest.mark.quick_cases(1)
@@ -206,7 +192,7 @@ def test_both_stackelberg_solvers_agree_and_beat_every_nash_equilibrium(seed):
     flat = flatten(bimatrix_tree(a, b))
     tree = best_announced(flat, 0)
     assert tree.payoffs == pytest.approx(lines.payoffs, abs=1e-7)
-    assert lines.payoffs[0] >= max(e.payoffs[0] for e in equilibria(a, b).equilibria) - 1e-9
+    assert lines.payoffs[0] >= max(e.payoffs[0] for e in equilibria(a, b)) - 1e-9
     assert answered(flat, tree.behaviour, 0).payoffs[0] == pytest.approx(lines.payoffs[0], abs=1e-7)
 
 
@@ -244,7 +230,7 @@ def test_logit_play_starts_uniform_and_approaches_a_nash_equilibrium(seed):
     gaps = []
     for precision in (1.0, 10.0, 100.0):
         found = logit_equilibrium(flat, precision)
-        assert found.residual < 1e-8
+        assert residual(flat, found) < 1e-8
         gaps.append(nash_conv(flat, found.behaviour))
     assert gaps[2] < gaps[1] < gaps[0] and gaps[2] < 0.02
 
@@ -268,11 +254,10 @@ def test_logit_leads_to_the_risk_dominant_equilibrium():
 
 
 @pytest.mark.slow
-def test_an_unreachable_precision_is_refused():
-    with pytest.raises(BadInput, match="could not be followed further"):
-        logit_equilibrium(flatten(trees.chain_store(3, 0.1, 0.5)), 1e5)
-    nearest = logit_limit(flatten(trees.chain_store(3, 0.1, 0.5)), 1e5)
-    assert 100.0 < nearest.precision < 1e5 and nearest.residual < 1e-8
+def test_an_unreachable_precision_gives_the_highest_that_is_reached():
+    flat = flatten(trees.chain_store(3, 0.1, 0.5))
+    nearest = logit_limit(flat, 1e5)
+    assert 100.0 < nearest.precision < 1e5 and residual(flat, nearest) < 1e-8
 
 
 def test_numbers_are_written_as_exact_ratios_and_probabilities_sum_to_one():

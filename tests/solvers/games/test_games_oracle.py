@@ -18,7 +18,6 @@ from ceasefire.solvers.games.ceasefire_game import ceasefire_game
 from ceasefire.solvers.games.ceasefire_parameters import case_parameters
 from ceasefire.solvers.games.flat import Flat, Floats, flatten
 from ceasefire.solvers.games.gambit import efg
-from ceasefire.solvers.games.logit import logit_equilibrium
 from ceasefire.solvers.games.profiles import action_values, expected, incentives, responding
 from ceasefire.solvers.games.tree import Game
 from experiments.settings.scenario import resolve
@@ -26,6 +25,7 @@ from tests.solvers.games import game_trees as trees
 from tests.solvers.games.game_normal_form import normal_form
 from tests.solvers.games.game_references import observed_tree
 from tests.solvers.games.game_zero_sum import zero_sum
+from tests.support.logit import logit_equilibrium
 
 pytestmark = pytest.mark.oracle
 
@@ -157,9 +157,9 @@ def test_all_equilibria_give_the_same_payoffs(name, tmp_path):
     import pygambit
 
     flat = flatten(GAMES[name]())
-    found = pygambit.nash.enummixed_solve(theirs(flat.game, tmp_path), rational=True).equilibria
+    found = pygambit.nash.enummixed_solve(theirs(flat.game, tmp_path), rational=True)
     form = normal_form(flat)
-    mine = sorted(e.payoffs for e in equilibria(form.a, form.b).equilibria)
+    mine = sorted(e.payoffs for e in equilibria(form.a, form.b))
     others = sorted(tuple(paid(flat, e)) for e in found)
     assert len(mine) == len(others)
     assert np.array(mine) == pytest.approx(np.array(others), abs=1e-9)

@@ -12,11 +12,11 @@ import numpy as np
 import pytest
 
 from ceasefire.solvers.games.flat import flatten
-from ceasefire.solvers.games.logit import logit_equilibrium
 from ceasefire.solvers.games.noisy_commitment import equilibria_observed
 from ceasefire.solvers.games.profiles import nash_conv
 from tests.solvers.games import game_trees as trees
 from tests.solvers.games.theory_cases import CASES, FOLLOWER, LEADER, ClosedForm, Point, attack_rate
+from tests.support.logit import logit_equilibrium, residual
 
 ERROR = 0.02
 """The relative error in an input that each check must detect."""
@@ -85,4 +85,4 @@ def test_the_attack_rates_are_those_of_an_equilibrium():
     odds = {"0": QUIET, "1": CLEAR, "2": HARD}
     flat = flatten(trees.attribution((0.1, 0.5, 0.9), (0.1, 0.5, 0.9), CHANCES, odds))
     found = logit_equilibrium(flat, 200.0)
-    assert found.residual < 1e-9 and nash_conv(flat, found.behaviour) < 0.02
+    assert residual(flat, found) < 1e-9 and nash_conv(flat, found.behaviour) < 0.02

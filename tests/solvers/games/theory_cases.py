@@ -16,7 +16,6 @@ from ceasefire.solvers.games.backward import subgame_perfect
 from ceasefire.solvers.games.bimatrix import equilibria
 from ceasefire.solvers.games.commitment import best_announced
 from ceasefire.solvers.games.flat import Flat, flatten
-from ceasefire.solvers.games.logit import logit_equilibrium
 from ceasefire.solvers.games.noisy_commitment import equilibria_observed
 from ceasefire.solvers.games.profiles import action_values, best_response, responding
 from ceasefire.solvers.games.tree import Game, Node, Number, end, move, nature
@@ -24,6 +23,7 @@ from tests.solvers.games import game_trees as trees
 from tests.solvers.games.game_normal_form import normal_form
 from tests.solvers.games.game_references import stackelberg
 from tests.solvers.games.game_zero_sum import zero_sum
+from tests.support.logit import logit_equilibrium
 
 type Point = Mapping[str, float]
 type Numbers = Sequence[float]
@@ -63,7 +63,7 @@ def replies(flat: Flat, order: Sequence[int]) -> dict[str, str]:
 
 def inspection_equilibrium(**point: float) -> Numbers:
     form = normal_form(flatten(trees.inspection(**point)))
-    (only,) = equilibria(form.a, form.b).equilibria
+    (only,) = equilibria(form.a, form.b)
     return [only.row[0], only.column[0]]
 
 
@@ -373,7 +373,7 @@ def one_sanction(cost: float, penalty: float) -> Numbers:
     """Equilibria of two who may shirk when only one can be punished: how many, and each one's rate of compliance."""
     alone, both = -penalty, -penalty / 2
     a = np.array([[-cost, -cost], [alone, both]])
-    found = equilibria(a, a.T).equilibria
+    found = equilibria(a, a.T)
     return [len(found), *sorted(float(e.row[0]) for e in found)]
 
 

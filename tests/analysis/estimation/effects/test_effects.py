@@ -10,7 +10,8 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.estimation.effects.deterrence import COLUMNS, mean_difference
+from analysis.estimation.effects.deterrence import COLUMNS
+from analysis.estimation.estimates import Paired
 from analysis.estimation.paired_runs import relative_fall
 from environment.errors import BadInput
 from tests.support.effect_tables import effect_csv, estimate_effects
@@ -101,8 +102,8 @@ def test_intervals_have_nominal_coverage(trials, size, seed, least, most):
     assert least <= inside / trials <= most
 
 
-def test_the_gain_in_survival_agrees_with_a_hand_calculation():
-    found = mean_difference(np.array([10.0, 20.0, 30.0]), np.array([9.0, 17.0, 28.0]))
+def test_a_paired_mean_agrees_with_a_hand_calculation():
+    found = Paired.mean(np.array([1.0, 3.0, 2.0])).to_estimate()
     assert found.value == pytest.approx(2.0)
     assert found.high - 2.0 == pytest.approx(4.302652730 / math.sqrt(3))
 

@@ -15,11 +15,11 @@ from analysis.estimation.estimates import rate
 from analysis.estimation.quantities import HEADLINE
 from analysis.estimation.quantity_text import format_quantity
 from analysis.estimation.single_run import single_run_values
-from environment.parameters import BESIDE, VIOLATORS
+from environment.parameters import BESIDE, VIOLATORS, attack_losses
 from experiments.designs.design import typed_arm
 from experiments.designs.study import parse_study
 from experiments.settings.scenario import resolve
-from experiments.settings.violators import LOSS, describe_violator, violator_at
+from experiments.settings.violators import LOSS, violator_at
 from experiments.sweep import design_of
 from tests.analysis.estimation.effects.test_effects import SWEEP, runs_frame
 from tests.support.command_line import printed, table_in
@@ -123,12 +123,15 @@ def test_a_study_that_sets_the_incentive_runs_no_further_ones():
     assert parse_study(raw | {"parameters": {LOSS: [2.0, 4.0]}}, "test").further_violators() == ()
 
 
+def has_incentive(values, kind):
+    return values[LOSS] == pytest.approx(attack_losses(values[BESIDE])[kind], rel=0.02)
+
+
 def test_incentives_to_attack_are_named_by_their_loss():
     assert [violator_at(loss) for loss in VIOLATORS.values()] == [*VIOLATORS]
     for scenario in ("baseline", "reduced"):
-        assert describe_violator(resolve("observe-only", scenario).values) == "marginally motivated"
-    given = resolve("observe-only", settings={LOSS: 1.5}).values
-    assert describe_violator(given) == f"strongly motivated ({LOSS} 1.5)"
+        assert has_incentive(resolve("observe-only", scenario).values, "marginally")
+    assert violator_at(1.5) == "strongly"
     assert typed_arm("full", "hardly") == "full-hardly"
 
 
@@ -156,11 +159,11 @@ def test_the_incentive_to_attack_is_preserved_when_the_payoff_beside_an_incursio
     """Unless it is set, the loss adjusts so that survival with monitoring only stays the same."""
     for kind in VIOLATORS:
         values = resolve("observe-only", settings={"violator": kind, BESIDE: beside}).values
-        assert describe_violator(values) == f"{kind} motivated"
+        assert has_incentive(values, kind)
         again = resolve("observe-only", {"name": "mine", "set": {"violator": kind}}, {BESIDE: beside}).values
         assert again[LOSS] == values[LOSS]
     usual = resolve("observe-only", settings={BESIDE: beside}).values
-    assert describe_violator(usual) == "marginally motivated"
+    assert has_incentive(usual, "marginally")
     assert resolve("observe-only", settings={LOSS: 3.0, BESIDE: beside}).values[LOSS] == 3.0
     assert resolve("observe-only", {"name": "mine", "set": {LOSS: 3.0}}, {BESIDE: beside}).values[LOSS] == 3.0
 
