@@ -59,6 +59,7 @@ class StandaloneRussia:
     place = RUSSIA
     table = Leadership.table
     record = Leadership.record
+    record_argument = Leadership.record_argument
     shown = Leadership.shown
     _promptness = Leadership._promptness
     cost = Leadership.cost
