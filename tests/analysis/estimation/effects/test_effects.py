@@ -103,7 +103,7 @@ def test_intervals_have_nominal_coverage(trials, size, seed, least, most):
 
 
 def test_a_paired_mean_agrees_with_a_hand_calculation():
-    found = Paired.mean(np.array([1.0, 3.0, 2.0])).to_estimate()
+    found = Paired.mean(np.array([1.0, 3.0, 2.0])).to_estimate(few=0)
     assert found.value == pytest.approx(2.0)
     assert found.high - 2.0 == pytest.approx(4.302652730 / math.sqrt(3))
 
