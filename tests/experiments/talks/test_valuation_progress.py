@@ -15,7 +15,7 @@ TWO_PACKAGES = {"talks.on_the_table": "guarantee", "table.guarantee": "observe-o
 def test_a_valuation_after_a_failed_cease_fire_reports_every_batch_of_runs(calibrated, tmp_path, monkeypatch):
     monkeypatch.setattr(run_cache, "folder", lambda: tmp_path)
     monkeypatch.setattr(run_cache, "_MEMORY", {})
-    monkeypatch.setattr(run_cache, "CALIBRATED_RUNS", 2)
+    monkeypatch.setattr(run_cache, "SETS_IN_MEMORY", 2)
     monkeypatch.setattr(run_cache, "FIXED_RUNS", 2)
     simulate = run_cache.simulated(seed=1, runs=3, threads=1, calibrated=calibrated)
     worth = PackageValues(resolve_talks(settings=TWO_PACKAGES), simulate)
