@@ -19,6 +19,7 @@ from analysis.answers.patterns import AVERAGED, Pattern, change_line
 from analysis.answers.stated_effects import MOST_LINES, stated_effects
 from analysis.estimation.effects.factorial import Effect, Factorial, Place, evenly_chosen
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.quantities import RELATIVE_QUANTITIES
 from analysis.estimation.quantity_names import PROCEDURES
 from analysis.estimation.verdicts import Difference
 from analysis.wording.notes import COST_NOTE, Note, Rank
@@ -47,7 +48,7 @@ class Comparison:
         self.asked = asked
         factorial = asked.in_own_units
         baseline = ""
-        if not (self._factors or factorial.measure.is_relative):
+        if not (self._factors or factorial.measure.selection.key in RELATIVE_QUANTITIES):
             baseline = factorial.measure.selection.baseline
         self.factorial = factorial.selecting(baseline="") if baseline else factorial
         self._measure = self.factorial.measure

@@ -13,8 +13,10 @@ from analysis.answers.exhibit_table import REFERENCE, SAME, UNCLEAR
 from analysis.answers.patterns import Pattern
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.over_assumptions import OverAssumptions
+from analysis.estimation.quantities import RELATIVE_QUANTITIES
 from analysis.estimation.vocabulary import vocabulary
 from analysis.results.changes import ChangeResults
+from environment.errors import BadInput
 from tests.support.exhibits import NUMBER, number_in, statements
 from tests.support.invented_results import exact_sweep, invented
 from tests.support.toy_designs import toy_results, with_outcomes
@@ -62,9 +64,12 @@ def drawn(seed):
     if set(keys) <= {"framework"} and "figure" not in design and rng.random() < 0.5:
         after = toy_results(design, lambda point: mean(point) + rng.choice([0, 3]), seed=seed, **options)
         results = ChangeResults(results, after.table, [{"reliability": 0.9}])
-    return results.about(
-        rng.choice([known, known, "cost", "survival"]), rng.choice(["", "", "", "Ukraine alone"])
-    )
+    name, baseline = rng.choice([known, known, "cost", "survival"]), rng.choice(["", "", "", "Ukraine alone"])
+    try:
+        return results.about(name, baseline)
+    except BadInput as refusal:
+        assert "with Ukraine alone" in str(refusal)  # a share of the partners' responses
+        return results.about(name)
 
 
 def shown(text):
@@ -92,7 +97,7 @@ def test_every_result_line_has_a_pattern_and_agrees_with_the_table(seed):
             rise = number_in(stated[1]) - number_in(stated[0])
             assert rise >= 0 if pattern is Pattern.RAISES else rise <= 0, exhibit.text()
         if pattern in CHANGES and not gaps["others"]:
-            rows = {row[0].removesuffix(" (assumed)"): row for row in exhibit.rows}
+            rows = {re.sub(r"( \(assumed\))?(, \d+ runs)?$", "", row[0]): row for row in exhibit.rows}
             [reference] = [label for label, row in rows.items() if row[2] == REFERENCE]
             cell = rows[gaps["end"].strip("“”")][2]
             assert reference.startswith(gaps["start"].strip("“”")), exhibit.text()
@@ -122,6 +127,17 @@ def test_every_verdict_follows_from_an_interval_in_answer_csv(seed):
             is_small = -small.size <= change.low and change.high <= small.size
             is_clear = change.low > 0 or change.high < 0
             assert word_of(cells[2]) == (SAME if is_small else "" if is_clear else UNCLEAR)
+
+
+@pytest.mark.slow
+def test_every_quantity_that_needs_a_baseline_has_an_exhibit_for_a_single_case():
+    results = toy_results(
+        {"parameters": {"framework": ["multi-tier"]}}, lambda point: 18, runs=80, survival=0.8
+    )
+    names = [name for name in RELATIVE_QUANTITIES if results.tidy(name)["estimate"].notna().all()]
+    assert {"halted", "deterred"} <= {*names}
+    for name in names:
+        assert statements(results.about(name).answer().results[0])
 
 
 @pytest.mark.slow
