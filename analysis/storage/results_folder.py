@@ -140,10 +140,6 @@ class ResultsFolder(OpenedFiles):
         """One record per scenario: ``group``, ``arm``, ``point`` (None for monitoring only) and ``digest``."""
         return [dict(group) for group in self.provenance["scenarios"]]
 
-    def had_intact(self, name: str) -> bool:
-        """Return whether the folder had a file when it was opened, and no change to it was noted."""
-        return name in self.entries and name not in self.changed
-
     @property
     def means_file(self) -> str | None:
         """The unchanged file with posterior means from runs that the folder lacks; None if it has none."""

@@ -66,7 +66,7 @@ def _cited_estimates(results: PaperResults, name: str) -> CommittedStudy:
     refuse_other_model(results, name, design_of(stored.study))
     study = CommittedStudy.from_results(stored, theory_beside(stored) if name == "reliability" else None)
     list(study_numbers(study, results))
-    draw_figures({name: study}, results)
+    draw_figures({name: study})
     study_figures({name: study})
     return study
 

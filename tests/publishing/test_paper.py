@@ -25,14 +25,13 @@ from analysis.documents.report.report_data import report_context
 from analysis.documents.report.report_tables import design_table, effect_tables, headline_tables
 from analysis.estimation.quantities import LASTS, QUANTITIES
 from analysis.estimation.quantity_estimates import estimate_change
-from analysis.results.plots.estimates_chart import draw_estimates
 from analysis.storage.results_folder import open_results
 from analysis.wording.named_numbers import read_numbers, registry
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.sweeps import comparison
 from ceasefire.commands import findings, regeneration
 from ceasefire.commands.paper import make_results, unmade
-from ceasefire.publishing.findings import HEADLINE_BEGINS, HEADLINE_ENDS, headline_figure, main_claims
+from ceasefire.publishing.findings import HEADLINE_BEGINS, HEADLINE_ENDS, main_claims
 from ceasefire.publishing.findings import TEXTS as PAGE
 from ceasefire.publishing.paper import model_inputs, working_paper
 from ceasefire.publishing.paper import plan as paper_plan
@@ -204,7 +203,7 @@ def test_the_paper_is_built_from_a_reduced_sweep(built):
     assert 7 <= len(shown) <= 14, "shorter is better"
     assert len(set(shown)) == len(shown), "no page is empty twice"
     figures = {name for name in built.files if name.startswith("figures/")}
-    assert len(figures) == 7 * 3
+    assert len(figures) == 5 * 3
     assert {name.rpartition(".")[2] for name in figures} == {"svg", "png", "pdf"}
     for table in ("validation", "validation.others", "signs", "commitment", "earlier"):
         assert built.files[f"tables/{table}.csv"].count(b"\n") > 1
@@ -228,7 +227,7 @@ def test_gains_equal_the_differences_in_survival_at_every_incentive(built):
     assert table.loc["partners’ contribution, points", "calibrated incentive"] == f"{100 * guess.value:.0f}"
 
 
-def test_the_plan_has_the_survival_of_compare_in_every_study_and_in_the_picture(built):
+def test_the_plan_has_the_survival_of_compare_in_every_study(built):
     compared = results_in_memory(override(comparison((), {}), "test", runs=RUNS))
     names = (
         "frameworks.posterior.holds.multi-tier", "united-states.posterior.holds.agreed",
@@ -237,8 +236,6 @@ def test_the_plan_has_the_survival_of_compare_in_every_study_and_in_the_picture(
     )  # fmt: skip
     for name in names:
         assert built.numbers[name].value == pytest.approx(compared.table.row("holds", 0).value), name
-    drawn = draw_estimates(compared.wording, compared.finding())
-    assert headline_figure(built.studies["frameworks"]) == drawn["estimates.png"]
 
 
 def test_the_contribution_at_a_high_incentive_is_the_same_in_every_study(built):
@@ -257,14 +254,14 @@ def test_the_first_table_compares_the_plan_with_its_baselines():
     assert len([label for label in PAGE["supplement"]["cases"]["rows"] if "survival" in label]) == 3
 
 
-@pytest.mark.parametrize("name", ["deterrence", "parts", "arming", "assumptions"])
+@pytest.mark.parametrize("name", ["deterrence", "parts"])
 def test_figures_show_ukraine_acting_alone(built, name):
     described = re.search(r"<desc[^>]*>([^<]*)", built.files[f"figures/{name}.svg"].decode())
     assert re.search(r"Ukraine alone[^;]*: [+-]?[\d.]+(%| percentage points)", described[1])
 
 
 def test_a_figure_is_redrawn_to_the_same_bytes(built, results):
-    files = working_paper.draw_figures(read_studies(results, ["arming"]), results)
+    files = working_paper.draw_figures(read_studies(results, ["parts"]))
     assert len(files) == 3 and all(data == built.files[f"figures/{name}"] for name, data in files.items())
 
 
@@ -529,10 +526,7 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
         "page/states.png",
         "page/pressure.png",
     ]
-    assert all(
-        (docs / name).stat().st_size > 10_000
-        for name in (*shown, "page/headline.png", "page/response.png", "paper.pdf")
-    )
+    assert all((docs / name).stat().st_size > 10_000 for name in (*shown, "page/response.png", "paper.pdf"))
     assert all(finding["asks"] in page for finding in PAGE["findings"])
     answer = readme.read_text("utf-8").split(HEADLINE_BEGINS)[1].split("<!--")[0].strip()
     headline, _, other_cases = answer.partition("\n\n")

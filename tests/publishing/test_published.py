@@ -354,7 +354,7 @@ def test_a_fresh_clone_without_the_engine_rebuilds_the_documents_with_the_same_t
         "paper.pdf",
         "reliability.png",
         "estimates/numbers.csv",
-        "estimates/headline.png",
+        "estimates/parts.png",
         "supplement/notes.csv",
     ):
         (clone / "docs/findings" / name).unlink()

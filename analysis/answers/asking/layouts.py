@@ -256,7 +256,6 @@ def _worded_factor(facts: StudyFacts, plain: Factor, is_only_factor: bool) -> Fa
         phrases=[facts.at(points[value], key) for value in values],
         axis="" if has_clauses else plain.axis,
         reported=reported,
-        has_clauses=has_clauses,
         names=_value_names(facts, key, values) if has_clauses else (),
     )
     if factor.axis or reported is None:  # a scale keeps its numerical order

@@ -50,8 +50,6 @@ class Factor:
         Whether its effects from the reference follow the order of the other factors' levels, instead of their size.
     reported
         The level that the plan as reported has, if any. Changes are measured from it.
-    has_clauses
-        Whether some labels say what happens, as "Türkiye stays out" does, instead of giving a value.
     has_own_labels
         Whether the user wrote its labels, which sentences then quote without a clause around them.
     ranking
@@ -77,7 +75,6 @@ class Factor:
     why_unused: str = ""
     keeps_order: bool = False
     reported: int | None = None
-    has_clauses: bool = False
     points: Sequence[int] = ()
     has_own_labels: bool = False
     ranking: str = ""
@@ -96,11 +93,6 @@ class Factor:
         if phrase == f"for “{label}”" and not self.has_own_labels:
             return f"if {self.noun} is “{label}”"
         return phrase
-
-    def quoted(self, level: int) -> str:
-        """Return the label of a level for a sentence, in quotation marks if its phrase has them."""
-        label = self.labels[level]
-        return f"“{label}”" if f"“{label}”" in self.phrases[level] else label
 
     @property
     def heading(self) -> str:

@@ -18,23 +18,14 @@ from analysis.charts.frame import (
     headline,
     house_style,
     in_percent,
-    label_ends,
     rendered,
 )
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate
-from analysis.estimation.point_columns import cell
-from analysis.estimation.quantities import HOLDS
 from analysis.results.study_results import Results
-from ceasefire.publishing.paper.plan import (
-    PaperResults,
-)
 from ceasefire.publishing.paper.selections import SELECTIONS, point_at
-from ceasefire.publishing.paper.wording import WORDING
-from environment.frameworks.names import PLAN
 from environment.parameters import defaults
 from environment.support.formatting import format_percent, format_points, typeset
-from experiments.settings.scenario import UKRAINE_ACTS
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -44,16 +35,8 @@ class _Marker(NamedTuple):
     label: str
     colour: str
     symbol: str
-    shift: float = 0.0
-    """The vertical offset from the marker's row."""
 
 
-ASSUMPTION_MARKERS: Mapping[str, _Marker] = {
-    " low": _Marker("low end of the range", Colour.PLAN, "o", shift=0.14),
-    " high": _Marker("high end", PURPLE, "s", shift=-0.14),
-    "": _Marker("another decision rule", BLACK, "D", shift=0.0),
-}
-"""The marker of an assumption in the sensitivity figure, by its name's suffix."""
 PROMISE_MARKERS: Mapping[str, _Marker] = {
     "honest": _Marker("honest promise", Colour.PLAN, "o"),
     "empty": _Marker("empty promise", PURPLE, "s"),
@@ -83,7 +66,7 @@ type Seen = Iterator[str]
 """The phrases that make up a figure's alternative text."""
 
 
-def draw_figures(studies: Mapping[str, Results], results: PaperResults) -> dict[str, bytes]:
+def draw_figures(studies: Mapping[str, Results]) -> dict[str, bytes]:
     """Render the paper's figures for the given studies, and return their SVG, PNG and PDF files by name."""
     files = (
         figure.render(studies[figure.study], *map(studies.get, figure.further))
@@ -252,35 +235,6 @@ def _parts(panels: Sequence[Axes], stored: Results) -> Seen:
     collapses.autoscale(axis="x")
 
 
-def _arming(panels: Sequence[Axes], stored: Results) -> Seen:
-    """Plot survival with and without partners against the share of a new war's value that Ukraine denies to Russia."""
-    (axes,), shares = panels, np.array(stored.study.parameters["war_denial"], float)
-    ends = []
-    for framework, label, colour in (
-        (UKRAINE_ACTS, UKRAINE_ALONE, Colour.UKRAINE),
-        (PLAN, "the plan", Colour.PLAN),
-    ):
-        points = (
-            point_at(stored, {"framework": framework, "war_denial": each}, "figure")
-            for each in shares.tolist()
-        )
-        rows = [stored.table.row(HOLDS, point) for point in points]
-        values, lows, highs = np.array([(row.value, row.low, row.high) for row in rows]).T
-        axes.fill_between(shares, lows, highs, color=colour, alpha=0.15, lw=0)
-        axes.plot(shares, values, color=colour, marker="o", ms=3.2, lw=1.3)
-        ends.append((shares[-1], values[-1], label, colour.value))
-        if framework == PLAN:
-            axes.hlines(values[0], shares[0], shares[-1], color=colour, ls=":", lw=1)
-            ends.append((shares[-1], values[0], "the plan without that strength", colour.value))
-        yield f"{label}: {values[0]:.0%} at {shares[0]:g}, {values[-1]:.0%} at {shares[-1]:g}"
-    axes.set(
-        xlabel="share by which a new war is worth less to Russia",
-        ylabel="one-year survival\nof the cease-fire",
-    )
-    in_percent(axes.xaxis, axes.yaxis)
-    label_ends(axes, ends)
-
-
 def _spillover(panels: Sequence[Axes], stored: Results) -> Seen:
     """Plot the survival that each promise adds after one year and after five, against the spillover of reputation."""
     spillovers = [*map(float, stored.study.parameters["beliefs.spillover"])]
@@ -301,33 +255,6 @@ def _spillover(panels: Sequence[Axes], stored: Results) -> Seen:
         axes.set_title(title)
         in_percent(axes.yaxis, symbol="")
     panels[0].set_ylabel(f"points of survival added\nto {UKRAINE_ALONE}")
-
-
-def _assumptions(panels: Sequence[Axes], stored: Results) -> Seen:
-    """Plot the partners' contribution at both ends of each assumption's range, with the widest spread first."""
-    (axes,), names = panels, [cell(row["assumption"]) for row in stored.study.rows()]
-    assumed, *others = (SELECTIONS["contribution"].row(stored.table, point) for point in range(len(names)))
-    lines: dict[str, dict[str, Estimate]] = {}
-    for name, row in zip(names[1:], others, strict=True):
-        end = next(end for end in ASSUMPTION_MARKERS if name.endswith(end))
-        lines.setdefault(name.removesuffix(end), {})[end] = row
-    order = sorted(lines, key=lambda name: np.ptp([row.value for row in (assumed, *lines[name].values())]))
-    axes.axvspan(assumed.low, assumed.high, color=GREY, alpha=0.2, lw=0)
-    axes.axvline(assumed.value, color=GREY, lw=0.8)
-    yield f"gain over {UKRAINE_ALONE}: {format_points(assumed.value)} percentage points as assumed"
-    for place, name in enumerate(order):
-        for end, row in lines[name].items():
-            marker = ASSUMPTION_MARKERS[end]
-            axes.hlines(place + marker.shift, row.low, row.high, color=marker.colour, lw=1)
-            axes.plot([row.value], [place + marker.shift], marker.symbol, color=marker.colour, ms=3.5)
-            yield f"{name}{end}: {format_points(row.value)}"
-    axes.set_yticks(range(len(order)), [WORDING["assumption-labels"].get(name, name) for name in order])
-    axes.set_xlabel("partners' contribution to one-year survival of the cease-fire, points")
-    axes.set_xlim(left=min(0.0, axes.get_xlim()[0]))
-    axes.grid(axis="y", lw=0.3)
-    in_percent(axes.xaxis, symbol="")
-    for marker in ASSUMPTION_MARKERS.values():
-        axes.plot([], [], marker.symbol, color=marker.colour, ms=3.5, label=marker.label)
 
 
 @dataclass(frozen=True)
@@ -412,16 +339,5 @@ FIGURES = (
         2.5,
         below="spillover of reputation (unequal steps; 1 is the default)",
         same_y=True,
-    ),
-    PaperFigure(
-        "arming", "arming", "One-year survival with a stronger Ukraine", _arming, 1, 2.4, one_legend=False
-    ),
-    PaperFigure(
-        "assumptions",
-        "assumptions",
-        "The partners' contribution under other assumptions",
-        _assumptions,
-        1,
-        3.2,
     ),
 )

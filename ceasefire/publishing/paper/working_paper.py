@@ -118,7 +118,7 @@ def build_paper(results: PaperResults, sources: Path = SOURCES, draft: bool = Fa
     tables = paper_tables(results, studies, numbers)
     tables |= {"claims": claims_table(verdicts, numbers), "studies": _studies(results, studies)}
     tables["notes"] = _supplement_notes(verdicts, numbers)
-    figures = draw_figures(studies, results)
+    figures = draw_figures(studies)
     for chart in charts_of(numbers):
         figures |= chart.paper_files(numbers)
     text = {
@@ -171,7 +171,7 @@ def build_parts(
     for name, stored in studies.items():
         refuse_other_model(results, name, design_of(stored.study))
     numbers = paper_numbers(results, studies, theory_beside(studies["reliability"]))
-    drawn = draw_figures(studies, results) if figures else {}
+    drawn = draw_figures(studies) if figures else {}
     files = {f"figures/{name}": figure for name, figure in drawn.items()}
     return Paper(files, studies, numbers, judge(load_claims(sources), numbers), reduced=True)
 

@@ -121,7 +121,7 @@ def test_released_folders_open_after_git_and_a_file_manager(name, tmp_path):
     printed("verify", str(clone))
     cloned, original = Results(clone), Results(folder)
     assert cloned.runs.equals(original.runs) and cloned.study == original.study
-    assert cloned.source.had_intact("likely.json") == original.source.had_intact("likely.json")
+    assert cloned.source.means_file == original.source.means_file
 
 
 @needs_git
@@ -213,7 +213,7 @@ def test_a_changed_derived_file_is_reported_but_does_not_block_the_runs(tmp_path
     folder = released("semantics-7", tmp_path)
     change(folder / name)
     results = Results(folder)
-    assert len(results.runs) == 200 and results.source.had_intact("likely.json") == (name != "likely.json")
+    assert len(results.runs) == 200 and (results.source.means_file is not None) == (name != "likely.json")
     assert f"are not used: {name}" in capsys.readouterr().err
     verified = ceasefire("verify", str(folder))
     assert (
