@@ -42,6 +42,11 @@ class SlowStates(NamedTuple):
         every = list(itertools.product(self.stances, self.fatigues, self.readinesses))
         return [every[number] for number in self.numbers]
 
+    def place(self, stance: int, fatigue: int, readiness: int) -> int | None:
+        """Return the index of the state with the given grid indices, or None if it is unreachable."""
+        number = (stance * len(self.fatigues) + fatigue) * len(self.readinesses) + readiness
+        return self.numbers.index(number) if number in self.numbers else None
+
 
 def slow_states(world: World, deliveries: int) -> SlowStates:
     """Enumerate the combinations of US stance, fatigue and readiness, and return them with their transitions.
