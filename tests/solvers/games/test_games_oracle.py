@@ -157,7 +157,7 @@ def test_all_equilibria_give_the_same_payoffs(name, tmp_path):
     import pygambit
 
     flat = flatten(GAMES[name]())
-    found = pygambit.nash.enummixed_solve(theirs(flat.game, tmp_path), rational=True)
+    found = pygambit.nash.enummixed_solve(theirs(flat.game, tmp_path), rational=True).equilibria
     form = normal_form(flat)
     mine = sorted(e.payoffs for e in equilibria(form.a, form.b))
     others = sorted(tuple(paid(flat, e)) for e in found)
