@@ -26,7 +26,7 @@ class Feature(NamedTuple):
 
 
 ONE = "--workers 1"
-OUT = f"{ONE} --out results"
+OUT = f"{ONE} --out study"
 COMMANDS = {
     "list": Feature("list"),
     "frameworks": Feature("frameworks show snapback"),
@@ -49,16 +49,16 @@ COMMANDS = {
     "talks": Feature("talks --seed 5 SIZE", "", "--set reliability=0.55"),
     "package": Feature("talks --package line=zone,deployment=rear --runs SIZE", 40, 1000),
     "talks-sweep": Feature(f"sweep --vary talks.pressure=0.1,0.3 --runs SIZE {OUT}", 4, 32),
-    "effects": Feature("effects results", large="", needs="sweep"),
-    "effects-out": Feature("effects results --out exported", large="", needs="sweep"),
+    "effects": Feature("effects study", large="", needs="sweep"),
+    "effects-out": Feature("effects study --out exported", large="", needs="sweep"),
     "effects-by": Feature(
-        f"effects results --quantity major_attacks --by month --runs SIZE {ONE}", 40, 200, "sweep"
+        f"effects study --quantity major_attacks --by month --runs SIZE {ONE}", 40, 200, "sweep"
     ),
-    "why": Feature(f"effects results --why --quantity major_attacks --runs SIZE {ONE}", 20, 200, "sweep"),
-    "report": Feature("report results", large="", needs="compare"),
-    "memo": Feature("report results --memo", large="", needs="sweep"),
-    "trace": Feature("trace compare.estimate-holds.multi-tier --report results", large="", needs="report"),
-    "verify": Feature("verify results", large="", needs="sweep"),
+    "why": Feature(f"effects study --why --quantity major_attacks --runs SIZE {ONE}", 20, 200, "sweep"),
+    "report": Feature("report study", large="", needs="compare"),
+    "memo": Feature("report study --memo", large="", needs="sweep"),
+    "trace": Feature("trace compare.estimate-holds.multi-tier --report study", large="", needs="report"),
+    "verify": Feature("verify study", large="", needs="sweep"),
     "brief": Feature(f"brief snapback --runs SIZE {ONE}", 20, 100),
     "solve": Feature("solve --framework SIZE --runs 20", "observe-only", "snapback"),
     "learn": Feature(f"learn --generations SIZE --runs 100 {ONE}", 0, 2),
@@ -82,7 +82,7 @@ import mesa
 mesa.batch_run(ceasefire.CeasefireModel, {"reliability": [0.3, 0.6]}, rng=range(SIZE), max_steps=9000)
 """
 LOAD = """
-results = ceasefire.load("results")
+results = ceasefire.load("study")
 attacks = results.about("major_attacks")
 print(attacks, results.estimates, results.run_table())
 attacks.plot()
@@ -90,7 +90,7 @@ ceasefire.memo([results, attacks])
 """
 OWN_QUANTITY = """
 calm = ceasefire.quantity("the share of calm runs", lambda runs: runs["cases"] < 2, per="run", percent=True)
-results = ceasefire.load("results")
+results = ceasefire.load("study")
 print(results.about(calm), results.about(ceasefire.count("option_chosen", option="force"), runs=SIZE, workers=1))
 """
 EVENTS = """

@@ -690,7 +690,7 @@ class Factorial:
         for place in self._defined_places(within):
             others_at.setdefault(place[factor], set()).add(moved(place, {factor: 0}))
         levels = sorted(others_at, key=lambda level: (len(others_at[level]), level), reverse=True)
-        matches = accumulate((others_at[level] for level in levels), set.intersection)
+        matches = accumulate((others_at[level] for level in levels), lambda shared, own: shared & own)
         kept = sorted(compress(levels, matches))
         if len(kept) < 2:
             return {}

@@ -105,7 +105,7 @@ def survival_records(
 
 
 def hazard_ratios(
-    runs: pd.DataFrame,
+    runs: Runs,
     arms: Sequence[str],
     *,
     cause: str = ANY,
@@ -128,12 +128,6 @@ def hazard_ratios(
         NaN if the reference has no such ending, or if the fit has no maximum or does not converge. A fitted ratio has
         no interval if an arm has fewer than `SEEN` endings.
     """
-    return pd.DataFrame(_ratio_rows(runs, arms, cause, kind, horizon))
-
-
-def _ratio_rows(
-    runs: Runs, arms: Sequence[str], cause: str, kind: str, horizon: float
-) -> list[dict[str, Any]]:
     data = survival_records(runs, arms, cause, kind, horizon)
     counts = np.bincount(data.arm[data.ended], minlength=len(arms))
     sizes = np.bincount(data.arm, minlength=len(arms))
@@ -157,7 +151,7 @@ def _ratio_rows(
             | nothing
             | {"ended": int(counts[k]), "ended_reference": int(counts[0]), "runs": int(sizes[k])}
         )
-    return rows
+    return pd.DataFrame(rows)
 
 
 def _same(data: SurvivalRecords, k: int) -> bool:
@@ -371,5 +365,5 @@ def hazard_table(table: pd.DataFrame, horizon: float) -> pd.DataFrame:
     rows = []
     for (cause, kind), pair in product(fits, pairs.to_numpy(str).tolist()):
         runs = select_runs(columns, np.sort(np.concatenate([places[arm] for arm in pair])))
-        rows += _ratio_rows(runs, pair, cause, kind, horizon)
+        rows += hazard_ratios(runs, pair, cause=cause, kind=kind, horizon=horizon).to_dict("records")
     return pd.DataFrame(rows)
