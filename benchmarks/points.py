@@ -4,7 +4,7 @@
 
 The study is a square grid with few, short runs under a framework that is quick to prepare, so that the cost of a design
 point is not hidden by its runs. ``sweep`` includes printing and storing the answer, ``print`` opens the folder and
-prints it again, and ``export`` is ``effects --out``. With 10,000 points, this takes about 15 processor-minutes.
+prints it again, and ``export`` is ``effects --out``. With 10,000 points, this takes about 20 processor-minutes.
 """
 
 from __future__ import annotations
