@@ -43,6 +43,7 @@ ESTIMATES = {
     "coalition": ("survival", [0.844942, 0.842877]),
     "design": ("survival", [0.833002, 0.883750, 0.826136, 0.877368]),
     "pressure": ("agreed_line", [0, 0.5, 0.25, 0.166667, 0, 0, 0.75, 0.333333]),
+    "shared-baselines": ("cost", [28.337058, 30.793991]),
 }
 """What the release that wrote each folder answered about it."""
 
