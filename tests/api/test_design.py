@@ -173,7 +173,7 @@ def test_other_assumptions_give_the_shares_over_the_limit_and_the_idle_terms(mon
     assert patterns(result)[-1] is Pattern.ASSUMPTIONS
     share = np.mean([success > usual for success in {*seen} - {usual}])
     [warning] = result.answer().warnings
-    assert 0 < share < 1 and number_in(warning) == pytest.approx(100 * share, abs=1)
+    assert 0 < share < 1 and number_in(warning.partition("in about")[2]) == pytest.approx(100 * share, abs=1)
     assert says(result, "Under other assumptions, nothing clear is added by “fast”.")
     assert str(ceasefire.load("out")) == str(result)
 

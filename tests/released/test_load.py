@@ -2,6 +2,7 @@
 
 import io
 import pickle
+import re
 import tarfile
 from io import BytesIO
 from pathlib import Path
@@ -80,7 +81,7 @@ def test_a_stored_design_keeps_its_choice_and_its_runs_under_other_assumptions(t
     folder = unpacked("design", tmp_path)
     result = ceasefire.load(folder)
     assert result.settings == {"framework.tier_2": "kept", "framework.tier_3.decision": "each"}
-    assert "about 21% of 10 sets" in result.answer().warnings[1]
+    assert re.match(r"Judged from 10 sets .* in about 21% of such sets", result.answer().warnings[1])
     assert ceasefire.Framework.load(folder / "best.toml").to_dict() == result.proposed.to_dict()
     assert ceasefire.Study.load(folder / "choice.toml").settings == result.settings
     assert "match their checksums" in printed("verify", str(folder))
