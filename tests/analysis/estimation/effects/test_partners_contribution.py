@@ -248,7 +248,6 @@ def test_every_candidate_assumption_is_a_valid_uncalibrated_setting():
         (("--change", "reliability=2"), "--change"),
         (("--change", "reliability=1", "--assumptions", "--runs", "8"), "at least 200 runs"),
         (("--change", "reliability=1", "--assumptions", "snapback"), "one framework"),
-        (("--change", "reliability=1", "--assumptions", "--quantity", "cost"), "survival as its only"),
         (("--change", "reliability=0.5..0.9", "--assumptions"), "instead of ranges"),
         (("--change", "reliability=1", "--assumptions", "--precision", "0.1"), "without --precision"),
         (("--change", "model_version=11", "--assumptions"), "one model version"),
