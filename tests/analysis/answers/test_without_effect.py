@@ -113,8 +113,11 @@ def test_fixing_a_calibrated_parameter_at_its_default_is_a_change_unless_paramet
 @pytest.mark.slow
 def test_no_built_in_study_has_a_setting_without_effect():
     names = {*shipped_studies()} - {"screening", "all-assumptions"}  # these vary every parameter, used or not
-    notes = {note for name in names for note in study_notes(load_study(name))}
-    assert notes == set()
+    notes = {(name, note) for name in names for note in study_notes(load_study(name))}
+    assert {name for name, _ in notes} == {
+        "choices"
+    }  # which varies the clauses of tier 3, and removes it too
+    assert all(note.endswith("where there is no tier 3.") for _, note in notes)
 
 
 def test_a_single_run_says_so_on_standard_error(capsys):
