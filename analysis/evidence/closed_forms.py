@@ -59,7 +59,7 @@ class StandaloneRussia:
     place = RUSSIA
     table = Leadership.table
     record = Leadership.record
-    record_argument = Leadership.record_argument
+    compiled_arguments = Leadership.compiled_arguments
     shown = Leadership.shown
     _promptness = Leadership._promptness
     cost = Leadership.cost

@@ -79,7 +79,6 @@ class StateViews:
     def show(self, observation: Any) -> Any:
         """Write an observation to the state, and return its record as an `argument`."""
         field = OBSERVED[type(observation)]
-        if observation is not self.observation:
-            self.observation = None
-            self._states[field][0, 0] = tuple(observation)
+        self.observation = None
+        self._states[field][0, 0] = tuple(observation)
         return self.argument(field)
