@@ -33,18 +33,20 @@ STORAGE_RUNS = 15
 
 
 def vary_assumptions(
-    what_if: Stages, quantity: VariedQuantity, folder: Path, execution: Execution
+    what_if: Stages, quantity: VariedQuantity, folders: tuple[Path, Path], execution: Execution
 ) -> OverAssumptions | None:
     """Run a what-if with sets of assumptions, then at the ends of the leading ones, and return its effects.
 
-    `folder` has the runs after the change. Any runs in it that belong to other sets or ends are moved to its
-    quarantine. Return None if the quantity has a value in too few sets.
+    `folders` have the runs before and after the change, which an end that is the usual value copies. The new runs go
+    into the second, and those of other sets or ends to its quarantine. Return None if too few sets have the quantity.
     """
+    folder = folders[1]
 
     def jobs(stages: Stages, names: Sequence[str]) -> list[Sweep]:
         studies = map(with_baselines, stages) if quantity.measure.needs_baselines else stages
         places = (replace(execution, out=folder / name) for name in names)
-        return [Sweep(study, place) for study, place in zip(studies, places, strict=True)]
+        planned = zip(studies, places, folders, strict=True)
+        return [Sweep(study, place, reuse=usual) for study, place, usual in planned]
 
     def run_sets() -> None:
         set_jobs = jobs(sets, SET_FOLDERS)

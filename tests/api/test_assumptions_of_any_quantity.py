@@ -5,6 +5,8 @@ import pytest
 
 import ceasefire
 from analysis.answers.patterns import Pattern
+from environment.parameters import defaults
+from experiments.running.shards import missing_runs
 from experiments.storage.integrity import inspect_with_changes
 from experiments.storage.layout import CHANGED, SET_FOLDERS
 from tests.shown_numbers import invented_runs
@@ -59,6 +61,20 @@ def test_the_range_and_the_deciding_assumption_are_those_of_the_quantity(
     assert result.to_dict()["over_assumptions"]["share_of_gains"] == (quantity == "war_risk")
     assert str(ceasefire.load(tmp_path / "runs")) == str(result)
     assert inspect_with_changes(tmp_path / "runs").complete
+
+
+def test_no_run_is_simulated_twice_if_an_end_is_the_usual_value(tmp_path, monkeypatch):
+    simulated, run_shard = [], invented_runs.run_shard
+
+    def noted(task, **options):
+        simulated.extend((task.digest, task.seed, run) for run in missing_runs(task))
+        return run_shard(task, **options)
+
+    monkeypatch.setattr(invented_runs, "run_shard", noted)
+    ranges = {"army_exponent": (defaults()["army_exponent"], 1.0)}
+    monkeypatch.setattr("ceasefire.api.assumptions.leading_ranges", lambda *_: ranges)
+    assert ceasefire.compare(out=tmp_path, **CAP, **QUIET).over_assumptions.ranges == ranges
+    assert simulated and len(set(simulated)) == len(simulated)
 
 
 @pytest.mark.long
