@@ -124,6 +124,7 @@ def test_the_prior_has_every_uncertain_number_over_its_whole_range():
             {},
             "sample.keys.ladder.local_incursion.gain",
         ),
+        ({"keys": {"reliability": [0, 1], "reliability.usa": [0, 1]}}, {}, "sample.keys.reliability.usa"),
         ({"keys": None}, {}, "sample.keys"),
         ({"method": "posterior"}, {}, "sample.keys"),
         ({"method": "morris", "levels": 5}, {}, "sample.levels"),
