@@ -9,7 +9,6 @@ import math
 
 from agents.reasoning.ladder import ATTACK, OPEN
 from agents.reasoning.weighing import fill_options, value_levels
-from environment.engine.compiled_scenario import RUSSIA
 from environment.engine.compiler.kernel import compiled
 from environment.engine.record_types import LeaderRecord
 from environment.parties import Situation
@@ -31,8 +30,8 @@ worth less than this share of the last threshold.
 @compiled
 def store_attack_threshold(leader: LeaderRecord, seen: Situation) -> None:
     """Store the opportunity value above which Russia would launch a major attack, and its probability of success."""
-    if leader.side == RUSSIA and leader.value_points == 0:
-        leader.tempted_from = attack_threshold(leader, seen) if leader.value_sigma > 0.0 else math.inf
+    if leader.seeks_threshold:
+        leader.tempted_from = attack_threshold(leader, seen)
         if leader.tempted_from < math.inf:  # otherwise no control variate needs it
             leader.succeeds = attack_success_chance(leader)
 

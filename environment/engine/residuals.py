@@ -70,9 +70,7 @@ def _add_residual(world: WorldRecord, state: StateRecord, collapse: float, days:
 def order_residual(world: WorldRecord, state: StateRecord, side: int, sector: int, value: float) -> None:
     """Update the control variates for whether an opportunity's random value was high enough for a major attack."""
     sigma, party = world.opportunities_value_sigma, state.leaders[side]
-    if side != RUSSIA or party.tempted_from == math.inf:
-        return
-    if world.opportunities_value_points > 0 or sigma <= 0.0:
+    if not party.seeks_threshold or party.tempted_from == math.inf:
         return
     chance = chance_of_value(party.tempted_from, world.salience[sector], world.force[side, sector], sigma)
     surprise = (1.0 if value >= party.tempted_from else 0.0) - chance

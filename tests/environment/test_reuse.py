@@ -14,9 +14,10 @@ from environment.engine.layout import blank_state, pack, records
 from environment.engine.reuse import reused
 from environment.frameworks import framework as frameworks
 from environment.parameters import schema
-from experiments.compiled import delivery_probabilities, packed, simulate_many, simulate_over_sets
+from experiments.compiled import delivery_probabilities, packed, results_of, simulate_many, simulate_over_sets
 from experiments.settings.scenario import Scenario, resolve, resolve_with_ranges
 from experiments.uncertainty.parameter_sets import BLOCK, over_sets, replication_scenario
+from tests.support.configurations import MEMBERS, configuration, scenario_of
 
 
 def contents(found: Packed) -> list[tuple[Any, bytes]]:
@@ -142,3 +143,13 @@ def test_blocks_that_share_their_columns_give_the_outcomes_of_separate_blocks(se
     assert np.count_nonzero(expected["violence_after"])
     for name, column in expected.items():
         np.testing.assert_array_equal(found[name], column, err_msg=name, strict=True)
+
+
+@pytest.mark.slow
+def test_runs_without_residuals_differ_in_no_other_total():
+    changed = set()
+    for given in map(configuration, range(0, 30 * MEMBERS, MEMBERS)):
+        found = packed(scenario_of(given))
+        full, bare = (results_of(found, given.seed, range(3), with_residuals=each) for each in (True, False))
+        changed |= {name for name in full.dtype.names if full[name].tobytes() != bare[name].tobytes()}
+    assert changed and all(name.endswith("_residual") for name in changed)
