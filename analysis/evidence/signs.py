@@ -27,9 +27,9 @@ from typing import Any, NamedTuple
 import numpy as np
 import pandas as pd
 from scipy import stats
+from statsmodels.stats.multitest import multipletests
 
 from analysis.estimation.arms import YEAR
-from analysis.estimation.effects.contrasts import holm
 from analysis.estimation.estimates import FEW, Estimate, Floats, Paired
 from analysis.estimation.estimates import NOTHING as NONE
 from environment.errors import BadInput, nearest
@@ -372,7 +372,7 @@ def judge_signs(chosen: Sequence[Sign], pairs: int, seed: int, run: Run) -> pd.D
         again = _paired_differences([*suspects.values()], seed, pairs, second, run, fails_anyway)
         signed = zip(suspects.values(), again, strict=True)
         p = [corrected_p(gap, sign.expected, second) for (sign, _), gap in signed]
-        for place, gap, fails in zip(suspects, again, holm(np.array(p)) <= LEVEL, strict=True):
+        for place, gap, fails in zip(suspects, again, multipletests(p, LEVEL, "holm")[0], strict=True):
             rows[place] = _judge(*cases[place], gap, second, wrong=bool(fails))
     absent = [_row(sign, "", NONE, 0, 0.0, ABSENT) for sign in chosen if sign.unknown()]
     return pd.DataFrame(rows + absent)

@@ -134,7 +134,7 @@ def contrasts(table: Panel, estimates: OutcomeEstimates, kind: str = CONTROL) ->
 
 def p_values(each: Paired) -> dict[str, Floats]:
     """Return two-sided p-values for true values of 0: uncorrected, and by Holm and Benjamini-Hochberg."""
-    from statsmodels.stats.multitest import fdrcorrection  # slow to import, and a sweep does not need it
+    from statsmodels.stats.multitest import multipletests  # slow to import, and a sweep does not need it
 
     degrees_of_freedom = max(1, len(each.influence) - 1)
     uncorrected = 2 * special.stdtr(degrees_of_freedom, -np.abs(each.statistic))
@@ -146,18 +146,11 @@ def p_values(each: Paired) -> dict[str, Floats]:
         "p_holm": np.full(len(uncorrected), math.nan),
         "p_bh": np.full(len(uncorrected), math.nan),
     }
-    if tested.any():
-        columns["p_holm"][tested] = holm(uncorrected[tested])
-        _, columns["p_bh"][tested] = fdrcorrection(uncorrected[tested])
+    for name, method in (("p_holm", "holm"), ("p_bh", "fdr_bh")):
+        if tested.any():
+            _, corrected, *_ = multipletests(uncorrected[tested], 1 - CONFIDENCE, method)
+            columns[name][tested] = corrected
     return columns
-
-
-def holm(p: Floats) -> Floats:
-    """Return p-values corrected by Holm's method. That of statsmodels collects all garbage at each call."""
-    order = np.argsort(p)
-    corrected = np.empty(len(p))
-    corrected[order] = np.maximum.accumulate(p[order] * np.arange(len(p), 0, -1))
-    return np.minimum(corrected, 1.0)
 
 
 def simultaneous_intervals(each: Paired, seed: int = SEED) -> SimultaneousIntervals:
