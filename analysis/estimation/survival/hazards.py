@@ -111,7 +111,7 @@ def hazard_ratios(
     cause: str = ANY,
     kind: str = "cause-specific",
     horizon: float = math.inf,
-) -> pd.DataFrame:
+) -> list[dict[str, Any]]:
     """Estimate the hazard ratio of each arm against the first arm.
 
     Parameters
@@ -121,8 +121,8 @@ def hazard_ratios(
 
     Returns
     -------
-    DataFrame
-        The columns ``arm, reference, cause, kind, ratio, low, high, p, ended, ended_reference, runs``, and
+    list of dict
+        For each, ``arm, reference, cause, kind, ratio, low, high, p, ended, ended_reference, runs``, and
         ``p_proportional``, which tests proportional hazards. An arm without such an ending has a ratio of 0 and an
         exact Poisson upper limit. One whose runs equal the reference's has a ratio of 1 and no interval. The ratio is
         NaN if the reference has no such ending, or if the fit has no maximum or does not converge. A fitted ratio has
@@ -151,7 +151,7 @@ def hazard_ratios(
             | nothing
             | {"ended": int(counts[k]), "ended_reference": int(counts[0]), "runs": int(sizes[k])}
         )
-    return pd.DataFrame(rows)
+    return rows
 
 
 def _same(data: SurvivalRecords, k: int) -> bool:
@@ -208,7 +208,8 @@ class RiskSets:
     def fit(self) -> CoxFit | None:
         """Maximise the partial likelihood by Newton's method; None if that does not converge.
 
-        The steps are those of `PHReg` in statsmodels, which loops over the endings in Python.
+        Check `_has_maximum` first, because rounding can stop a diverging fit of three arms. `PHReg` in statsmodels
+        takes the same steps, but loops over the endings in Python, which takes 200 times as long for 2,000 runs.
         """
         params = np.zeros(self.design.shape[1])
         step = np.full_like(params, math.inf)
@@ -365,5 +366,5 @@ def hazard_table(table: pd.DataFrame, horizon: float) -> pd.DataFrame:
     rows = []
     for (cause, kind), pair in product(fits, pairs.to_numpy(str).tolist()):
         runs = select_runs(columns, np.sort(np.concatenate([places[arm] for arm in pair])))
-        rows += hazard_ratios(runs, pair, cause=cause, kind=kind, horizon=horizon).to_dict("records")
+        rows += hazard_ratios(runs, pair, cause=cause, kind=kind, horizon=horizon)
     return pd.DataFrame(rows)

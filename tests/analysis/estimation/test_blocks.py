@@ -275,13 +275,15 @@ def test_hazard_ratios_and_their_test_of_proportionality_are_clustered_by_block(
         )
     )
     once, copies, drifting = (
-        hazard_ratios(each, [OBSERVE_ONLY, FULL]).iloc[0] for each in (runs, repeated(runs), repeated(late))
+        pd.Series(hazard_ratios(each, [OBSERVE_ONLY, FULL])[0])
+        for each in (runs, repeated(runs), repeated(late))
     )
     ends = ["ratio", "low", "high"]
     assert copies[ends].tolist() == pytest.approx(once[ends].tolist(), rel=0.01)
     assert copies["p_proportional"] == pytest.approx(once["p_proportional"], abs=0.05)
     assert drifting["p_proportional"] < 0.001
-    few = hazard_ratios(repeated(runs[runs["replication"] < FEWEST_BLOCKS - 1]), [OBSERVE_ONLY, FULL]).iloc[0]
+    few_runs = repeated(runs[runs["replication"] < FEWEST_BLOCKS - 1])
+    few = pd.Series(hazard_ratios(few_runs, [OBSERVE_ONLY, FULL])[0])
     assert few["ratio"] > 0 and few[["low", "high", "p", "p_proportional"]].isna().all()
 
 

@@ -1,14 +1,17 @@
 """A fit or a quantile that fails gives no number."""
 
 import math
+import warnings
 
 import numpy as np
 import pandas as pd
 import pytest
 from scipy import optimize
+from statsmodels.duration.hazard_regression import PHReg
+from statsmodels.tools.sm_exceptions import ConvergenceWarning
 
 from analysis.estimation.survival.curves import half_alive
-from analysis.estimation.survival.hazards import hazard_ratios
+from analysis.estimation.survival.hazards import ANY, RiskSets, hazard_ratios, survival_records
 from analysis.estimation.survival.weibull import weibull_shape
 
 HORIZON = 365.0
@@ -42,7 +45,7 @@ def few_days(random, size):
 @pytest.mark.parametrize("arms", [["reference", "other"], ["other", "reference"]])
 def test_there_is_no_hazard_ratio_if_one_arm_has_ended_before_the_other_begins_to(arms):
     runs = two_arms(range(10, 110, 10), [200, 300, *[HORIZON] * 8])
-    row = hazard_ratios(runs, arms).iloc[0]
+    row = pd.Series(hazard_ratios(runs, arms)[0])
     assert row[["ratio", "low", "high", "p", "p_proportional"]].isna().all()
 
 
@@ -53,8 +56,8 @@ def test_a_hazard_ratio_from_a_few_runs_is_missing_or_one_that_they_can_support(
     rows = []
     for size in random.integers(2, 12, 120):
         runs = two_arms(few_days(random, size), few_days(random, size))
-        rows.append(hazard_ratios(runs, ["reference", "other"]))
-    table = pd.concat(rows, ignore_index=True)
+        rows += hazard_ratios(runs, ["reference", "other"])
+    table = pd.DataFrame(rows)
     fitted = table[table["ratio"].notna() & (table["ended"] > 0)]
     assert 20 < len(fitted) < len(table) - 20
     assert fitted["ratio"].between(1e-3, 1e3).all()
@@ -62,6 +65,38 @@ def test_a_hazard_ratio_from_a_few_runs_is_missing_or_one_that_they_can_support(
     has_few_endings = fitted[["ended", "ended_reference"]].min(axis=1) < 5
     assert fitted["low"][has_few_endings].isna().all() and fitted["low"][~has_few_endings].notna().any()
     assert not np.isinf(table["high"]).any()
+
+
+def ratio_of_statsmodels(data, design):
+    """Return the hazard ratio of two arms, or None if the fit does not converge."""
+    model = PHReg(data.days, design, status=data.ended.astype(int), ties="breslow")
+    try:
+        with np.errstate(all="ignore"), warnings.catch_warnings(action="error", category=ConvergenceWarning):
+            [log] = model.fit().params
+    except (ConvergenceWarning, np.linalg.LinAlgError):
+        return None
+    return math.exp(log) if math.isfinite(log) else None
+
+
+@pytest.mark.slow
+def test_the_cox_fit_of_a_few_tied_runs_converges_where_that_of_statsmodels_does():
+    random = np.random.default_rng(4)
+    arms, converged = ["reference", "other"], []
+    for size in random.integers(2, 12, 60):
+        runs = two_arms(few_days(random, size), few_days(random, size))
+        data = survival_records(runs, arms, ANY, "cause-specific", HORIZON)
+        if not data.ended.any():  # statsmodels refuses these
+            continue
+        design = data.arm[:, None].astype(float)
+        theirs = ratio_of_statsmodels(data, design)
+        converged.append(theirs is not None)
+        assert (RiskSets(data, design).fit() is not None) == converged[-1]
+        [row] = hazard_ratios(runs, arms)
+        if theirs is None:
+            assert not row["ratio"] > 0
+        else:
+            assert row["ratio"] == pytest.approx(theirs, rel=1e-9)
+    assert 10 < sum(converged) < len(converged) - 10
 
 
 @pytest.mark.slow

@@ -140,7 +140,7 @@ def arms(size: int, ratio: float, random: np.random.Generator, shared: float = 0
 
 def held_ratios(size: int, shared: float, trials: int, seed: int) -> float:
     random = np.random.default_rng(seed)
-    found = pd.concat([hazard_ratios(arms(size, 0.5, random, shared), ["a", "b"]) for _ in range(trials)])
+    found = pd.DataFrame(hazard_ratios(arms(size, 0.5, random, shared), ["a", "b"])[0] for _ in range(trials))
     return ((found["low"] <= 0.5) & (found["high"] >= 0.5)).mean()
 
 
@@ -192,7 +192,7 @@ def test_the_cox_fit_matches_statsmodels(seed):
 @pytest.mark.slow
 def test_pairing_narrows_the_interval_and_stratifying_would_change_the_estimand():
     random = np.random.default_rng(10)
-    apart, together = (hazard_ratios(arms(600, 0.5, random, s), ["a", "b"]).iloc[0] for s in (0.0, 0.98))
+    apart, together = (hazard_ratios(arms(600, 0.5, random, s), ["a", "b"])[0] for s in (0.0, 0.98))
     width = [math.log(each["high"] / each["low"]) for each in (apart, together)]
     assert width[1] < 0.6 * width[0]
     assert together["ratio"] == pytest.approx(0.5, rel=0.08)
@@ -210,12 +210,10 @@ def test_cause_specific_and_subdistribution_ratios_differ_under_competing_risks(
         war, end = random.exponential(1 / 0.002, size), random.exponential(1 / collapse, size)
         parts.append(followed(name, np.minimum(war, end), np.where(war < end, "direct_war", "collapse")))
     runs = pd.concat(parts)
-    specific = hazard_ratios(runs, ["a", "b"], cause="direct_war").iloc[0]
-    shares = hazard_ratios(
-        runs, ["a", "b"], cause="direct_war", kind="subdistribution", horizon=HORIZON
-    ).iloc[0]
+    specific = hazard_ratios(runs, ["a", "b"], cause="direct_war")[0]
+    shares = hazard_ratios(runs, ["a", "b"], cause="direct_war", kind="subdistribution", horizon=HORIZON)[0]
     assert specific["low"] <= 1 <= specific["high"] and shares["low"] > 1.1
-    collapse = hazard_ratios(runs, ["a", "b"], cause="collapse").iloc[0]
+    collapse = hazard_ratios(runs, ["a", "b"], cause="collapse")[0]
     assert collapse["ratio"] == pytest.approx(1 / 3, rel=0.12)
 
 
@@ -228,21 +226,21 @@ def test_non_proportional_hazards_are_detected():
     days = table.loc[first, "days_survived"].to_numpy()
     table.loc[first, "days_survived"] = np.where(days < 100, days, np.minimum(100 + late, HORIZON))
     table["ending"] = np.where(table["days_survived"] < HORIZON, "collapse", "survived")
-    assert hazard_ratios(table, ["a", "b"])["p_proportional"][0] < 1e-4
-    level = [hazard_ratios(arms(150, 0.5, random), ["a", "b"])["p_proportional"][0] < 0.05 for _ in range(40)]
+    assert hazard_ratios(table, ["a", "b"])[0]["p_proportional"] < 1e-4
+    level = [hazard_ratios(arms(150, 0.5, random), ["a", "b"])[0]["p_proportional"] < 0.05 for _ in range(40)]
     assert np.mean(level) <= 0.15
 
 
 def test_an_arm_without_endings_gets_an_upper_limit():
     table = arms(100, 0.5, np.random.default_rng(13))
     none = pd.concat([table[table["arm"] == "a"], followed("b", np.full(100, HORIZON))])
-    found = hazard_ratios(none, ["a", "b"]).iloc[0]
+    found = hazard_ratios(none, ["a", "b"])[0]
     hazard = -math.log(1 - none[none["arm"] == "a"]["ending"].eq("collapse").mean())
     assert found["ratio"] == 0 == found["low"]
     assert found["high"] == pytest.approx(-math.log(0.025) / (100 * hazard), rel=0.02)
-    assert math.isnan(hazard_ratios(none, ["b", "a"])["ratio"][0])
+    assert math.isnan(hazard_ratios(none, ["b", "a"])[0]["ratio"])
     same = pd.concat([table[table["arm"] == "a"], table[table["arm"] == "a"].assign(arm="c")])
-    equal = hazard_ratios(same, ["a", "c"]).iloc[0]
+    equal = pd.Series(hazard_ratios(same, ["a", "c"])[0])
     assert equal["ratio"] == 1 and equal[["low", "high", "p"]].isna().all()
     with pytest.raises(BadInput, match="cause"):
         hazard_ratios(table, ["a", "b"], cause="peace")
