@@ -29,6 +29,7 @@ class _Files:
 
     inputs: set[Path] = field(default_factory=set)
     outputs: dict[Path, str] = field(default_factory=dict)
+    by_real_path: dict[Path, list[Path]] = field(default_factory=dict)
 
 
 _TRACKED: ContextVar[_Files] = ContextVar("files")
@@ -271,7 +272,9 @@ def _reserve(path: Path, argument: str) -> None:
     if files is None or _is_device(path):
         return
     refuse_overwriting(path, argument, files.inputs)
-    for other, owner in files.outputs.items():
+    aliases = files.by_real_path.setdefault(_real(path), [])
+    for other in files.outputs if path.exists() else aliases:  # only an existing file can have hard links
+        owner = files.outputs[other]
         if (other, owner) != (path, argument) and same_file(path, other):
             allowed = f"a separate path for each output ({owner} writes {other}; nothing was written)"
             raise BadInput(argument, str(path), allowed)
@@ -279,6 +282,7 @@ def _reserve(path: Path, argument: str) -> None:
         if path.is_file() and os.path.samestat(path.stat(), os.fstat(STANDARD_OUTPUT)):
             raise BadInput(argument, str(path), "a file other than the one that standard output goes to")
     files.outputs[path] = argument
+    aliases.append(path)
 
 
 def _replace(path: Path, content: str | bytes) -> None:
