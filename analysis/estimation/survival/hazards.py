@@ -14,7 +14,6 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from itertools import product
@@ -47,12 +46,12 @@ LEAST_ERROR = 1e-7
 
 @dataclass(frozen=True)
 class SurvivalRecords:
-    """The survival data of several arms, prepared for Cox regression.
+    """The survival data of two arms, prepared for Cox regression.
 
     Parameters
     ----------
     days, ended, arm, replication
-        For each run: the days observed, whether it had the ending of interest, its arm's number and its replication.
+        For each run: the days observed, whether it had the ending of interest, its arm (0 or 1) and its replication.
     blocks
         (n,): the block of each run; None at fixed parameters.
     """
@@ -74,7 +73,7 @@ class SurvivalRecords:
 def survival_records(
     runs: Runs, arms: Sequence[str], cause: str, kind: str, horizon: float
 ) -> SurvivalRecords:
-    """Prepare the runs of some arms for a Cox regression on one cause of ending.
+    """Prepare the runs of two arms for a Cox regression on one cause of ending.
 
     Parameters
     ----------
@@ -104,15 +103,15 @@ def survival_records(
     return data.some(np.isin(data.replication, np.unique(data.replication)[: MOST_ROWS // len(arms)]))
 
 
-def hazard_ratios(
+def hazard_ratio(
     runs: Runs,
     arms: Sequence[str],
     *,
     cause: str = ANY,
     kind: str = "cause-specific",
     horizon: float = math.inf,
-) -> list[dict[str, Any]]:
-    """Estimate the hazard ratio of each arm against the first arm.
+) -> dict[str, Any]:
+    """Estimate the hazard ratio of the second of two arms against the first.
 
     Parameters
     ----------
@@ -121,42 +120,35 @@ def hazard_ratios(
 
     Returns
     -------
-    list of dict
-        For each, ``arm, reference, cause, kind, ratio, low, high, p, ended, ended_reference, runs``, and
+    dict
+        The keys ``arm, reference, cause, kind, ratio, low, high, p, ended, ended_reference, runs``, and
         ``p_proportional``, which tests proportional hazards. An arm without such an ending has a ratio of 0 and an
         exact Poisson upper limit. One whose runs equal the reference's has a ratio of 1 and no interval. The ratio is
         NaN if the reference has no such ending, or if the fit has no maximum or does not converge. A fitted ratio has
         no interval if an arm has fewer than `SEEN` endings.
     """
     data = survival_records(runs, arms, cause, kind, horizon)
-    counts = np.bincount(data.arm[data.ended], minlength=len(arms))
-    sizes = np.bincount(data.arm, minlength=len(arms))
-    estimable = [k for k in range(1, len(arms)) if _has_maximum(data, k) and not _same(data, k)]
-    fitted = _fit(data, estimable) if estimable else {}
-    rows = []
-    for k in range(1, len(arms)):
-        row: dict[str, Any] = {"arm": arms[k], "reference": arms[0], "cause": cause, "kind": kind}
-        nothing = dict.fromkeys(("ratio", "low", "high", "p", "p_proportional"), math.nan)
-        if _same(data, k):
-            nothing |= {"ratio": 1.0}
-        elif k in fitted:
-            nothing = fitted[k]
-        elif not counts[k] and _ends_beside(data, 0, k):
-            nothing |= {"ratio": 0.0, "low": 0.0, "high": _upper_limit(data, k)}
-        has_few_endings = k in fitted and min(counts[0], counts[k]) < SEEN
-        if has_few_endings or too_few_blocks(data.blocks):
-            nothing |= dict.fromkeys(("low", "high", "p", "p_proportional"), math.nan)
-        rows.append(
-            row
-            | nothing
-            | {"ended": int(counts[k]), "ended_reference": int(counts[0]), "runs": int(sizes[k])}
-        )
-    return rows
+    reference, arm = arms
+    ended_reference, ended = np.bincount(data.arm[data.ended], minlength=2).tolist()
+    row: dict[str, Any] = {"arm": arm, "reference": reference, "cause": cause, "kind": kind}
+    row |= dict.fromkeys(("ratio", "low", "high", "p", "p_proportional"), math.nan)
+    has_enough_blocks = not too_few_blocks(data.blocks)
+    if _same(data):
+        row["ratio"] = 1.0
+    elif not ended and _ends_beside(data, 0, 1):
+        row["ratio"] = 0.0
+        if has_enough_blocks:
+            row |= {"low": 0.0, "high": _upper_limit(data)}
+    elif _has_maximum(data) and (fit := RiskSets(data).fit()):
+        row["ratio"] = math.exp(fit.log_ratio)
+        if has_enough_blocks and min(ended_reference, ended) >= SEEN:
+            row |= _interval_and_tests(data, fit)
+    return row | {"ended": ended, "ended_reference": ended_reference, "runs": int(data.arm.sum())}
 
 
-def _same(data: SurvivalRecords, k: int) -> bool:
-    """Return whether arm k is identical to the reference arm, run for run, and has at least one ending."""
-    one, other = (data.some(data.arm == each) for each in (0, k))
+def _same(data: SurvivalRecords) -> bool:
+    """Return whether the arms are identical, run for run, and have at least one ending."""
+    one, other = (data.some(data.arm == each) for each in (0, 1))
     equal = all(
         np.array_equal(getattr(one, name), getattr(other, name)) for name in ("days", "ended", "replication")
     )
@@ -170,172 +162,135 @@ def _ends_beside(data: SurvivalRecords, arm: int, other: int) -> bool:
     return bool(first_ending <= last_at_risk)
 
 
-def _has_maximum(data: SurvivalRecords, k: int) -> bool:
-    """Return whether Cox's likelihood has a maximum at a finite ratio of arm k to the reference."""
-    return _ends_beside(data, 0, k) and _ends_beside(data, k, 0)
+def _has_maximum(data: SurvivalRecords) -> bool:
+    """Return whether Cox's likelihood has a maximum at a finite ratio."""
+    return _ends_beside(data, 0, 1) and _ends_beside(data, 1, 0)
 
 
 class CoxFit(NamedTuple):
-    """The k log hazard ratios of a Cox model, and the (k, k) inverse of its information."""
+    """The log hazard ratio of a Cox model, and its information."""
 
-    params: Floats
-    inverse: Floats
+    log_ratio: float
+    information: float
 
 
 class RiskSets:
-    """Who is at risk at the end of each run, given its days and its row of a 0-1 design with one column per arm.
+    """Who is at risk at the end of each run.
 
     All arrays are in the order of the days. Tied runs are at risk together, as in Breslow's method.
     """
 
-    def __init__(self, data: SurvivalRecords, design: Floats) -> None:
+    def __init__(self, data: SurvivalRecords) -> None:
         self.order = np.argsort(data.days, kind="stable")
-        self.days, self.ended, self.design = data.days[self.order], data.ended[self.order], design[self.order]
+        self.days, self.ended, self.arm = data.days[self.order], data.ended[self.order], data.arm[self.order]
         self._first = np.searchsorted(self.days, self.days, side="left")
 
-    def at(self, params: Floats) -> tuple[Floats, Floats, Floats]:
-        """Return each run's relative hazard, the sum of those at risk, and each arm's (n, k) share of that sum."""
-        weight = np.exp(self.design @ params)
+    def at(self, log_ratio: float) -> tuple[Floats, Floats, Floats]:
+        """Return each run's relative hazard, the sum of those at risk, and the second arm's share of that sum."""
+        weight = np.exp(self.arm * log_ratio)
         at_risk = np.cumsum(weight[::-1])[::-1][self._first]
-        by_arm = np.cumsum((weight[:, None] * self.design)[::-1], axis=0)[::-1][self._first]
-        return weight, at_risk, by_arm / at_risk[:, None]
+        in_second_arm = np.cumsum((weight * self.arm)[::-1])[::-1][self._first]
+        return weight, at_risk, in_second_arm / at_risk
 
-    def residuals(self, params: Floats) -> Floats:
-        """Return the Schoenfeld residuals, with one row per ending. Their sum is the score."""
-        *_, shares = self.at(params)
-        return (self.design - shares)[self.ended]
+    def residuals(self, log_ratio: float) -> Floats:
+        """Return the Schoenfeld residual of each ending. Their sum is the score."""
+        *_, shares = self.at(log_ratio)
+        return (self.arm - shares)[self.ended]
 
     def fit(self) -> CoxFit | None:
         """Maximise the partial likelihood by Newton's method; None if that does not converge.
 
-        Check `_has_maximum` first, because rounding can stop a diverging fit of three arms. `PHReg` in statsmodels
-        takes the same steps, but loops over the endings in Python, which takes 200 times as long for 2,000 runs.
+        `PHReg` in statsmodels takes the same steps in Python loops, which is 200 times slower for 2,000 runs.
         """
-        params = np.zeros(self.design.shape[1])
-        step = np.full_like(params, math.inf)
-        with np.errstate(all="ignore"), suppress(np.linalg.LinAlgError):
+        log_ratio, step = 0.0, math.inf
+        with np.errstate(all="ignore"):
             for _ in range(MOST_STEPS):
-                residuals = self.residuals(params)
-                shares = self.design[self.ended] - residuals
-                inverse = np.linalg.inv(np.diag(shares.sum(axis=0)) - shares.T @ shares)
-                if np.all(np.abs(step) <= LEAST_STEP):
-                    return CoxFit(params, inverse)
-                step = inverse @ residuals.sum(axis=0)
-                params = params + step
+                residuals = self.residuals(log_ratio)
+                shares = self.arm[self.ended] - residuals
+                information = shares.sum() - np.dot(shares, shares)
+                if abs(step) <= LEAST_STEP:
+                    return CoxFit(log_ratio, information)
+                step = residuals.sum() / information
+                log_ratio += step
         return None
 
 
-def _fit(data: SurvivalRecords, arms: Sequence[int]) -> dict[int, dict[str, float]]:
-    """Fit a Cox model, and return each arm's hazard ratio against arm 0 with its interval and p-values.
-
-    The result is empty if the fit fails.
-    """
-    records = data.some(np.isin(data.arm, [0, *arms]))
-    design = (records.arm[:, None] == np.array(arms)).astype(float)
-    fit = RiskSets(records, design).fit()
-    if fit is None:
-        return {}
-    errors = clustered_errors(records, design, *fit)
-    errors = np.where(errors > LEAST_ERROR, errors, math.nan)
+def _interval_and_tests(data: SurvivalRecords, fit: CoxFit) -> dict[str, float]:
+    """Return the interval of a fitted ratio, and the p-values of the tests that it is 1 and that it is constant."""
+    error = clustered_error(data, fit)
+    if not error > LEAST_ERROR:
+        error = math.nan
     quantile, probability = special.ndtri, special.ndtr
-    if records.blocks is None:
-        drift = _proportional(records, design, fit.params)
-    elif too_few_blocks(records.blocks):
-        errors, drift = errors * math.nan, [math.nan] * len(arms)
+    if data.blocks is None:
+        p_proportional = _proportional(data, fit.log_ratio)
     else:
-        degrees = len(np.unique(records.blocks)) - 1
+        degrees = len(np.unique(data.blocks)) - 1
         quantile, probability = partial(special.stdtrit, degrees), partial(special.stdtr, degrees)
-        drift = _clustered_proportional(records, design, fit.params)
-    z = float(quantile(0.5 + CONFIDENCE / 2))
-    rows = {}
-    for number, (k, log, error) in enumerate(zip(arms, fit.params, errors, strict=True)):
-        rows[k] = {
-            "ratio": math.exp(log),
-            "low": math.exp(log - z * error),
-            "high": math.exp(log + z * error),
-            "p": float(2 * probability(-abs(log / error))),
-            "p_proportional": drift[number],
-        }
-    return rows
+        p_proportional = _clustered_proportional(data, fit.log_ratio)
+    margin = float(quantile(0.5 + CONFIDENCE / 2)) * error
+    return {
+        "low": math.exp(fit.log_ratio - margin),
+        "high": math.exp(fit.log_ratio + margin),
+        "p": float(2 * probability(-abs(fit.log_ratio / error))),
+        "p_proportional": p_proportional,
+    }
 
 
-def clustered_errors(data: SurvivalRecords, design: Floats, params: Floats, inverse: Floats) -> Floats:
-    """Return standard errors of Cox coefficients, clustered by replication or by block.
+def clustered_error(data: SurvivalRecords, fit: CoxFit) -> float:
+    """Return the standard error of a log hazard ratio, clustered by replication or by block.
 
     Score residuals are summed by cluster (Lin and Wei 1989, Journal of the American Statistical Association 84:
     1074-1078). The result agrees with that of statsmodels, which takes far longer.
-
-    Parameters
-    ----------
-    design, params
-        The (n, k) design matrix and the k fitted coefficients.
-    inverse
-        (k, k): the inverse of its information.
-
-    Returns
-    -------
-    ndarray
-        One standard error per coefficient.
     """
-    sums = _cluster_scores(data, design, params, np.ones(len(data.days)))
+    sums = _cluster_scores(data, fit.log_ratio, np.ones(len(data.days)))
     size = len(sums)
-    return np.sqrt(np.diag(inverse @ (sums.T @ sums) @ inverse) * size / max(1, size - 1))
+    return math.sqrt(sums @ sums * size / max(1, size - 1)) / fit.information
 
 
-def _cluster_scores(data: SurvivalRecords, design: Floats, params: Floats, emphasis: Floats) -> Floats:
+def _cluster_scores(data: SurvivalRecords, log_ratio: float, emphasis: Floats) -> Floats:
     """Return each cluster's influence on the score, with the ending of each run weighted by (n,) `emphasis`."""
-    sets = RiskSets(data, design)
-    order, x = sets.order, sets.design
-    ended = (data.ended * emphasis)[order]
-    weight, at_risk, mean = sets.at(params)
+    sets = RiskSets(data)
+    ended = (data.ended * emphasis)[sets.order]
+    weight, at_risk, share = sets.at(log_ratio)
     last = np.searchsorted(sets.days, sets.days, side="right") - 1
     step = ended / at_risk
     hazard = np.cumsum(step)[last]
-    drawn = np.cumsum(step[:, None] * mean, axis=0)[last]
-    score = ended[:, None] * (x - mean) - weight[:, None] * (x * hazard[:, None] - drawn)
-    _, cluster = np.unique(
-        (data.replication if data.blocks is None else data.blocks)[order], return_inverse=True
-    )
-    sums = np.zeros((int(cluster.max()) + 1, x.shape[1]))
-    np.add.at(sums, cluster, score)
-    return sums
+    drawn = np.cumsum(step * share)[last]
+    score = ended * (sets.arm - share) - weight * (sets.arm * hazard - drawn)
+    clusters = data.replication if data.blocks is None else data.blocks
+    _, cluster = np.unique(clusters[sets.order], return_inverse=True)
+    return np.asarray(np.bincount(cluster, score), float)
 
 
-def _clustered_proportional(data: SurvivalRecords, design: Floats, params: Floats) -> list[float]:
-    """Return p-values of the robust score test that each ratio does not change with the rank of time.
+def _clustered_proportional(data: SurvivalRecords, log_ratio: float) -> float:
+    """Return the p-value of the robust score test that the ratio does not change with the rank of time.
 
     It is the test of `_proportional` with the variance taken over blocks. Ranks are centred, which removes the error
     of the fitted ratio as far as the arms' shares of the runs at risk are constant.
     """
     from scipy import stats
 
-    if np.count_nonzero(data.ended) < 3:
-        return [math.nan] * design.shape[1]
     rank = np.zeros(len(data.days))
     rank[data.ended] = stats.rankdata(data.days[data.ended]) - (np.count_nonzero(data.ended) + 1) / 2
-    scores = _cluster_scores(data, design, params, rank)
-    return [float(stats.ttest_1samp(each, 0.0).pvalue) if np.ptp(each) > 0 else math.nan for each in scores.T]
+    scores = _cluster_scores(data, log_ratio, rank)
+    return float(stats.ttest_1samp(scores, 0.0).pvalue) if np.ptp(scores) > 0 else math.nan
 
 
-def _proportional(data: SurvivalRecords, design: Floats, params: Floats) -> list[float]:
+def _proportional(data: SurvivalRecords, log_ratio: float) -> float:
     """Test proportional hazards by correlating Schoenfeld residuals with ranked time (Grambsch and Therneau 1994).
 
-    The returned p-values are approximate, because arms share random numbers. A small one means that the hazard ratio is
+    The returned p-value is approximate, because arms share random numbers. A small one means that the hazard ratio is
     an average over time.
     """
     from scipy import stats
 
-    sets = RiskSets(data, design)
-    residuals = sets.residuals(params)
-    if len(residuals) < 3:
-        return [math.nan] * residuals.shape[1]
+    sets = RiskSets(data)
+    residuals = sets.residuals(log_ratio)
     rank = stats.rankdata(sets.days[sets.ended])
-    return [
-        float(stats.pearsonr(rank, each).pvalue) if np.ptp(each) > 0 else math.nan for each in residuals.T
-    ]
+    return float(stats.pearsonr(rank, residuals).pvalue) if np.ptp(residuals) > 0 else math.nan
 
 
-def _upper_limit(data: SurvivalRecords, k: int) -> float:
+def _upper_limit(data: SurvivalRecords) -> float:
     """Return the exact Poisson upper limit of the hazard ratio of an arm in which the ending never occurred.
 
     Runs without an ending say nothing about the correlation within blocks, so each block counts as one run.
@@ -344,7 +299,7 @@ def _upper_limit(data: SurvivalRecords, k: int) -> float:
     times = np.sort(zero.days[zero.ended])
     risk = len(zero.days) - np.searchsorted(np.sort(zero.days), times)
     hazard = np.concatenate(([0.0], np.cumsum(1 / risk)))  # Nelson-Aalen
-    expected = float(np.sum(hazard[np.searchsorted(times, data.days[data.arm == k], side="right")]))
+    expected = float(np.sum(hazard[np.searchsorted(times, data.days[data.arm == 1], side="right")]))
     if zero.blocks is not None:
         expected *= len(np.unique(zero.blocks)) / len(zero.blocks)
     return -math.log((1 - CONFIDENCE) / 2) / expected
@@ -356,7 +311,7 @@ def hazard_table(table: pd.DataFrame, horizon: float) -> pd.DataFrame:
     Returns
     -------
     DataFrame
-        Rows of `analysis.estimation.survival.hazards.hazard_ratios`: for all endings together and for each of them the
+        Rows of `analysis.estimation.survival.hazards.hazard_ratio`: for all endings together and for each of them the
         cause-specific ratio, and for each of them that of the subdistribution.
     """
     fits = [(ANY, KINDS[0]), *((cause, kind) for kind in KINDS for cause in CAUSES)]
@@ -366,5 +321,5 @@ def hazard_table(table: pd.DataFrame, horizon: float) -> pd.DataFrame:
     rows = []
     for (cause, kind), pair in product(fits, pairs.to_numpy(str).tolist()):
         runs = select_runs(columns, np.sort(np.concatenate([places[arm] for arm in pair])))
-        rows += hazard_ratios(runs, pair, cause=cause, kind=kind, horizon=horizon)
+        rows.append(hazard_ratio(runs, pair, cause=cause, kind=kind, horizon=horizon))
     return pd.DataFrame(rows)

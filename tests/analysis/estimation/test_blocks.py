@@ -32,7 +32,7 @@ from analysis.estimation.survival.curves import (
     survival_by_arm,
     survival_table,
 )
-from analysis.estimation.survival.hazards import hazard_ratios
+from analysis.estimation.survival.hazards import hazard_ratio
 from analysis.estimation.survival.weibull import weibull_shape
 from experiments.designs.design import FULL, OBSERVE_ONLY
 from experiments.uncertainty.parameter_sets import BLOCK
@@ -275,15 +275,14 @@ def test_hazard_ratios_and_their_test_of_proportionality_are_clustered_by_block(
         )
     )
     once, copies, drifting = (
-        pd.Series(hazard_ratios(each, [OBSERVE_ONLY, FULL])[0])
-        for each in (runs, repeated(runs), repeated(late))
+        pd.Series(hazard_ratio(each, [OBSERVE_ONLY, FULL])) for each in (runs, repeated(runs), repeated(late))
     )
     ends = ["ratio", "low", "high"]
     assert copies[ends].tolist() == pytest.approx(once[ends].tolist(), rel=0.01)
     assert copies["p_proportional"] == pytest.approx(once["p_proportional"], abs=0.05)
     assert drifting["p_proportional"] < 0.001
     few_runs = repeated(runs[runs["replication"] < FEWEST_BLOCKS - 1])
-    few = pd.Series(hazard_ratios(few_runs, [OBSERVE_ONLY, FULL])[0])
+    few = pd.Series(hazard_ratio(few_runs, [OBSERVE_ONLY, FULL]))
     assert few["ratio"] > 0 and few[["low", "high", "p", "p_proportional"]].isna().all()
 
 

@@ -11,7 +11,7 @@ from statsmodels.duration.hazard_regression import PHReg
 from statsmodels.tools.sm_exceptions import ConvergenceWarning
 
 from analysis.estimation.survival.curves import half_alive
-from analysis.estimation.survival.hazards import ANY, RiskSets, hazard_ratios, survival_records
+from analysis.estimation.survival.hazards import ANY, RiskSets, hazard_ratio, survival_records
 from analysis.estimation.survival.weibull import weibull_shape
 
 HORIZON = 365.0
@@ -45,7 +45,7 @@ def few_days(random, size):
 @pytest.mark.parametrize("arms", [["reference", "other"], ["other", "reference"]])
 def test_there_is_no_hazard_ratio_if_one_arm_has_ended_before_the_other_begins_to(arms):
     runs = two_arms(range(10, 110, 10), [200, 300, *[HORIZON] * 8])
-    row = pd.Series(hazard_ratios(runs, arms)[0])
+    row = pd.Series(hazard_ratio(runs, arms))
     assert row[["ratio", "low", "high", "p", "p_proportional"]].isna().all()
 
 
@@ -56,7 +56,7 @@ def test_a_hazard_ratio_from_a_few_runs_is_missing_or_one_that_they_can_support(
     rows = []
     for size in random.integers(2, 12, 120):
         runs = two_arms(few_days(random, size), few_days(random, size))
-        rows += hazard_ratios(runs, ["reference", "other"])
+        rows.append(hazard_ratio(runs, ["reference", "other"]))
     table = pd.DataFrame(rows)
     fitted = table[table["ratio"].notna() & (table["ended"] > 0)]
     assert 20 < len(fitted) < len(table) - 20
@@ -67,9 +67,9 @@ def test_a_hazard_ratio_from_a_few_runs_is_missing_or_one_that_they_can_support(
     assert not np.isinf(table["high"]).any()
 
 
-def ratio_of_statsmodels(data, design):
+def ratio_of_statsmodels(data):
     """Return the hazard ratio of two arms, or None if the fit does not converge."""
-    model = PHReg(data.days, design, status=data.ended.astype(int), ties="breslow")
+    model = PHReg(data.days, data.arm[:, None], status=data.ended.astype(int), ties="breslow")
     try:
         with np.errstate(all="ignore"), warnings.catch_warnings(action="error", category=ConvergenceWarning):
             [log] = model.fit().params
@@ -87,11 +87,10 @@ def test_the_cox_fit_of_a_few_tied_runs_converges_where_that_of_statsmodels_does
         data = survival_records(runs, arms, ANY, "cause-specific", HORIZON)
         if not data.ended.any():  # statsmodels refuses these
             continue
-        design = data.arm[:, None].astype(float)
-        theirs = ratio_of_statsmodels(data, design)
+        theirs = ratio_of_statsmodels(data)
         converged.append(theirs is not None)
-        assert (RiskSets(data, design).fit() is not None) == converged[-1]
-        [row] = hazard_ratios(runs, arms)
+        assert (RiskSets(data).fit() is not None) == converged[-1]
+        row = hazard_ratio(runs, arms)
         if theirs is None:
             assert not row["ratio"] > 0
         else:

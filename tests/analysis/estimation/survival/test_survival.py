@@ -23,8 +23,8 @@ from analysis.estimation.survival.curves import (
 )
 from analysis.estimation.survival.hazards import (
     RiskSets,
-    clustered_errors,
-    hazard_ratios,
+    clustered_error,
+    hazard_ratio,
     hazard_table,
     survival_records,
 )
@@ -140,7 +140,7 @@ def arms(size: int, ratio: float, random: np.random.Generator, shared: float = 0
 
 def held_ratios(size: int, shared: float, trials: int, seed: int) -> float:
     random = np.random.default_rng(seed)
-    found = pd.DataFrame(hazard_ratios(arms(size, 0.5, random, shared), ["a", "b"])[0] for _ in range(trials))
+    found = pd.DataFrame(hazard_ratio(arms(size, 0.5, random, shared), ["a", "b"]) for _ in range(trials))
     return ((found["low"] <= 0.5) & (found["high"] >= 0.5)).mean()
 
 
@@ -157,15 +157,13 @@ def test_hazard_ratio_intervals_have_nominal_coverage_at_full_size(shared):
 
 
 def test_clustered_errors_match_statsmodels():
-    random = np.random.default_rng(20)
-    table = pd.concat([arms(90, 0.5, random, 0.7), arms(90, 0.8, random).query("arm == 'b'").assign(arm="c")])
+    table = arms(90, 0.5, np.random.default_rng(20), 0.7)
     table["days_survived"] = np.ceil(table["days_survived"] / 5) * 5  # with ties
-    data = survival_records(table, ["a", "b", "c"], "any", "cause-specific", HORIZON)
-    design = (data.arm[:, None] == np.array([1, 2])).astype(float)
-    model = PHReg(data.days, design, status=data.ended.astype(int), ties="breslow")
-    plain, robust = model.fit(), model.fit(groups=data.replication)
-    ours = clustered_errors(data, design, plain.params, plain.cov_params())
-    assert ours * math.sqrt(89 / 90) == pytest.approx(robust.bse, rel=1e-6)
+    data = survival_records(table, ["a", "b"], "any", "cause-specific", HORIZON)
+    model = PHReg(data.days, data.arm[:, None], status=data.ended.astype(int), ties="breslow")
+    [theirs] = model.fit(groups=data.replication).bse
+    ours = clustered_error(data, RiskSets(data).fit())
+    assert ours * math.sqrt(89 / 90) == pytest.approx(theirs, rel=1e-6)
 
 
 @pytest.mark.quick_cases(1)
@@ -173,26 +171,23 @@ def test_clustered_errors_match_statsmodels():
 def test_the_cox_fit_matches_statsmodels(seed):
     random = np.random.default_rng(seed)
     size, tie_days = random.integers(15, 80), random.choice([1e-6, 5, 60])
-    third = arms(size, random.uniform(0.3, 3), random).query("arm == 'b'").assign(arm="c")
-    table = pd.concat([arms(size, random.uniform(0.3, 3), random, 0.7), third])
+    table = arms(size, random.uniform(0.3, 3), random, 0.7)
     table["days_survived"] = np.ceil(table["days_survived"] / tie_days) * tie_days
-    names = ["a", "b", "c"][: random.integers(2, 4)]
-    data = survival_records(table, names, "any", "cause-specific", HORIZON)
-    design = (data.arm[:, None] == np.arange(1, len(names))).astype(float)
-    theirs = PHReg(data.days, design, status=data.ended.astype(int), ties="breslow").fit()
+    data = survival_records(table, ["a", "b"], "any", "cause-specific", HORIZON)
+    theirs = PHReg(data.days, data.arm[:, None], status=data.ended.astype(int), ties="breslow").fit()
 
-    sets = RiskSets(data, design)
-    params, inverse = sets.fit()
-    assert params == pytest.approx(theirs.params, abs=1e-12)
-    assert inverse == pytest.approx(theirs.cov_params(), abs=1e-12)
-    residuals = theirs.schoenfeld_residuals[sets.order][sets.ended]
-    assert sets.residuals(params) == pytest.approx(residuals, abs=1e-12)
+    sets = RiskSets(data)
+    log_ratio, information = sets.fit()
+    assert log_ratio == pytest.approx(theirs.params.item(), abs=1e-12)
+    assert 1 / information == pytest.approx(theirs.cov_params().item(), abs=1e-12)
+    residuals = theirs.schoenfeld_residuals[sets.order, 0][sets.ended]
+    assert sets.residuals(log_ratio) == pytest.approx(residuals, abs=1e-12)
 
 
 @pytest.mark.slow
 def test_pairing_narrows_the_interval_and_stratifying_would_change_the_estimand():
     random = np.random.default_rng(10)
-    apart, together = (hazard_ratios(arms(600, 0.5, random, s), ["a", "b"])[0] for s in (0.0, 0.98))
+    apart, together = (hazard_ratio(arms(600, 0.5, random, s), ["a", "b"]) for s in (0.0, 0.98))
     width = [math.log(each["high"] / each["low"]) for each in (apart, together)]
     assert width[1] < 0.6 * width[0]
     assert together["ratio"] == pytest.approx(0.5, rel=0.08)
@@ -210,10 +205,10 @@ def test_cause_specific_and_subdistribution_ratios_differ_under_competing_risks(
         war, end = random.exponential(1 / 0.002, size), random.exponential(1 / collapse, size)
         parts.append(followed(name, np.minimum(war, end), np.where(war < end, "direct_war", "collapse")))
     runs = pd.concat(parts)
-    specific = hazard_ratios(runs, ["a", "b"], cause="direct_war")[0]
-    shares = hazard_ratios(runs, ["a", "b"], cause="direct_war", kind="subdistribution", horizon=HORIZON)[0]
+    specific = hazard_ratio(runs, ["a", "b"], cause="direct_war")
+    shares = hazard_ratio(runs, ["a", "b"], cause="direct_war", kind="subdistribution", horizon=HORIZON)
     assert specific["low"] <= 1 <= specific["high"] and shares["low"] > 1.1
-    collapse = hazard_ratios(runs, ["a", "b"], cause="collapse")[0]
+    collapse = hazard_ratio(runs, ["a", "b"], cause="collapse")
     assert collapse["ratio"] == pytest.approx(1 / 3, rel=0.12)
 
 
@@ -226,24 +221,24 @@ def test_non_proportional_hazards_are_detected():
     days = table.loc[first, "days_survived"].to_numpy()
     table.loc[first, "days_survived"] = np.where(days < 100, days, np.minimum(100 + late, HORIZON))
     table["ending"] = np.where(table["days_survived"] < HORIZON, "collapse", "survived")
-    assert hazard_ratios(table, ["a", "b"])[0]["p_proportional"] < 1e-4
-    level = [hazard_ratios(arms(150, 0.5, random), ["a", "b"])[0]["p_proportional"] < 0.05 for _ in range(40)]
+    assert hazard_ratio(table, ["a", "b"])["p_proportional"] < 1e-4
+    level = [hazard_ratio(arms(150, 0.5, random), ["a", "b"])["p_proportional"] < 0.05 for _ in range(40)]
     assert np.mean(level) <= 0.15
 
 
 def test_an_arm_without_endings_gets_an_upper_limit():
     table = arms(100, 0.5, np.random.default_rng(13))
     none = pd.concat([table[table["arm"] == "a"], followed("b", np.full(100, HORIZON))])
-    found = hazard_ratios(none, ["a", "b"])[0]
+    found = hazard_ratio(none, ["a", "b"])
     hazard = -math.log(1 - none[none["arm"] == "a"]["ending"].eq("collapse").mean())
     assert found["ratio"] == 0 == found["low"]
     assert found["high"] == pytest.approx(-math.log(0.025) / (100 * hazard), rel=0.02)
-    assert math.isnan(hazard_ratios(none, ["b", "a"])[0]["ratio"])
+    assert math.isnan(hazard_ratio(none, ["b", "a"])["ratio"])
     same = pd.concat([table[table["arm"] == "a"], table[table["arm"] == "a"].assign(arm="c")])
-    equal = pd.Series(hazard_ratios(same, ["a", "c"])[0])
+    equal = pd.Series(hazard_ratio(same, ["a", "c"]))
     assert equal["ratio"] == 1 and equal[["low", "high", "p"]].isna().all()
     with pytest.raises(BadInput, match="cause"):
-        hazard_ratios(table, ["a", "b"], cause="peace")
+        hazard_ratio(table, ["a", "b"], cause="peace")
 
 
 def test_every_point_is_compared_with_its_own_baseline():
