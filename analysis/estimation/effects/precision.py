@@ -83,28 +83,12 @@ def _error_of_log(influence: Floats) -> float:
     return math.sqrt((size - 1) / size * float(np.sum((logs - np.mean(logs)) ** 2)))
 
 
-def detectable_difference(influence: Floats, runs: int | None = None, block: float = 1) -> float:
-    """Return the smallest true difference that `runs` pairs detect with power `POWER`.
-
-    Parameters
-    ----------
-    influence
-        The influence of each pair of a pilot sample on the difference.
-    runs
-        Number of pairs; those of the pilot by default.
-    block
-        As for `runs_needed`.
-
-    Returns
-    -------
-    float
-        (z of the confidence + z of the power) s / sqrt(runs).
-    """
-    size = len(influence) if runs is None else runs / block
+def detectable_difference(influence: Floats) -> float:
+    """Return the smallest true difference that a sample detects with power `POWER`, given each pair's influence."""
     if len(influence) < 2:
         return math.nan
     z_sum = float(special.ndtri(0.5 + CONFIDENCE / 2) + special.ndtri(POWER))
-    return z_sum * float(np.std(influence, ddof=1)) / math.sqrt(size)
+    return z_sum * float(np.std(influence, ddof=1)) / math.sqrt(len(influence))
 
 
 def precision_table(table: Panel, estimates: OutcomeEstimates, width: float) -> pd.DataFrame:

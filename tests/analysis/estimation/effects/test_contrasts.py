@@ -312,7 +312,8 @@ def test_the_interval_of_the_runs_needed_has_nominal_coverage():
 
 
 def test_the_detectable_difference_corresponds_to_80_percent_power():
-    step = detectable_difference(np.random.default_rng(14).standard_normal(100_000), 80)
+    influence = np.random.default_rng(14).standard_normal(80)
+    step = detectable_difference(influence / influence.std(ddof=1))
     assert step == pytest.approx((1.959964 + 0.841621) / math.sqrt(80), rel=0.01)
 
 
