@@ -438,3 +438,13 @@ def test_the_treaty_lesson_names_the_safest_treaty_that_lasts_about_as_often():
             elif least_risk >= level(own, "war_risk"):
                 assert "safer" not in title
     assert len(titles) > 1
+
+
+@pytest.mark.slow
+def test_a_debrief_does_not_depend_on_those_that_came_before_it():
+    known = precomputed.stored_facts()
+    exercise = Exercise(known)
+    paths = [path for path in exercise.paths(precomputed.stakes()[0], "flexible") if "/debrief/" in path]
+    chosen = paths[:: len(paths) // 100]
+    in_a_row = [exercise.part(path) for path in chosen]
+    assert in_a_row == [Exercise(known).part(path) for path in chosen]

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import lru_cache
 
 from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import SMALL_SHARE, SmallAmount, is_change
 from analysis.wording import phrases
+from ceasefire.game.crises import MOST_CRISES
 from ceasefire.game.exercise import content
 from ceasefire.game.exercise.facts import CeasefireFacts, Play
 from ceasefire.game.exercise.figures import cell, figure_words, small_amount
@@ -92,6 +94,7 @@ def _outcome(facts: CeasefireFacts, play: Play) -> str:
     return f"{verb} on day {end['day']}, then direct war" if war_after else f"{verb} on day {end['day']}"
 
 
+@lru_cache(maxsize=MOST_CRISES)  # a debrief asks about each crisis several times
 def _outcomes(facts: CeasefireFacts, crisis: Play) -> dict[str, str]:
     """Return what follows each order in the crisis that a play has reached, if the promise is kept afterwards."""
     return {order: _outcome(facts, facts.finished(crisis.then(order))) for order in RESPONSES}

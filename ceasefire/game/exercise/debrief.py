@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
 from itertools import cycle
 
 from analysis.wording.limits import BROKEN_PROMISE
@@ -38,22 +39,23 @@ LIMITS = (
 
 def debrief(facts: Facts, draft: Draft, play: Play, firm: bool) -> content.Debrief:
     """Return the debrief of a play that has reached its ending."""
-    signable = facts.signable(play.seed, firm)
-    found = [
-        *lessons.conduct_lessons(facts, draft, play),
-        lessons.guarantee_lesson(facts, draft, signable),
-        lessons.treaty_lesson(facts, draft, signable),
-    ]
-    sections = [
-        orders_section(facts, play),
-        _endings(facts, play),
-        _habits(facts, draft, play),
-        _guarantees(facts, draft, play.seed, firm),
-        signable_drafts(facts, play.seed, firm, draft),
-    ]
+    treaty_lessons, treaty_sections = _about_treaty(facts, draft, play.seed, firm)
+    found = [*lessons.conduct_lessons(facts, draft, play), *treaty_lessons]
+    habits = _habits(facts, draft, tuple(lessons.own_habits(draft, play)))
+    sections = [orders_section(facts, play), _endings(facts, play), habits, *treaty_sections]
     effects = assumed_effects(facts.model_version, OPTIONS_ON_TABLE)
     note = " ".join([*effects, LIMITS.format(hours=facts.arrival_hours)])
     return {"sections": sections, "lessons": [each._asdict() for each in found], "note": note}
+
+
+@lru_cache(maxsize=1)  # an export debriefs all plays of one treaty in a row
+def _about_treaty(
+    facts: Facts, draft: Draft, seed: int, firm: bool
+) -> tuple[list[lessons.Lesson], list[content.Section]]:
+    """Return the lessons and the sections that do not depend on the player's cease-fire and orders."""
+    signable = facts.signable(seed, firm)
+    found = [lessons.guarantee_lesson(facts, draft, signable), lessons.treaty_lesson(facts, draft, signable)]
+    return found, [_guarantees(facts, draft, seed, firm), signable_drafts(facts, seed, firm, draft)]
 
 
 def _share(figure: Figure) -> str:
@@ -123,7 +125,8 @@ def _endings(facts: Facts, play: Play) -> content.Section:
     }
 
 
-def _habits(facts: Facts, draft: Draft, play: Play) -> content.Section:
+@lru_cache(maxsize=4)  # the plays of one treaty have at most four sets of habits
+def _habits(facts: Facts, draft: Draft, own: tuple[Habit, ...]) -> content.Section:
     """Compare bluffing and doing more with kept promises. A promise of support shows what the player's rules out."""
     habits = [Habit(draft, conduct) for conduct in RESPONSES if conduct != draft.guarantee]
     if draft.guarantee != "support":
@@ -133,7 +136,6 @@ def _habits(facts: Facts, draft: Draft, play: Play) -> content.Section:
         promise, kind = PROMISES[habit.draft.guarantee], "bluff" if habit.is_bluff else "do more"
         regimes[f"keep your word: promise {promise}, and {DOES[habit.draft.guarantee]}"] = habit.draft.regime
         regimes[f"{kind}: promise {promise}, but {DOES[habit.conduct]}"] = habit.regime
-    own = lessons.own_habits(draft, play)
     examples = [
         each for each in habits if each not in own and "support" in (each.conduct, each.draft.guarantee)
     ]

@@ -78,6 +78,7 @@ def draft_digits(draft: Treaty | Draft) -> str:
     )
 
 
+@cache
 def response_digits(responses: tuple[str, ...]) -> str:
     """Return the position of each response of a doctrine or of some orders, such as "12"."""
     return "".join(str(RESPONSES.index(response)) for response in responses)
@@ -109,7 +110,7 @@ class NotStored(Exception):
     """A number would have to be simulated."""
 
 
-@dataclass
+@dataclass(eq=False)  # a cache can tell them apart by identity
 class CeasefireFacts(ABC):
     """The numbers about cease-fires, which both versions of the exercise use.
 

@@ -69,7 +69,8 @@ class Exercise:
 
     def part(self, path: str, before_simulating: Callable[[str], None] | None = None) -> Part:
         """Return the content at a path as plain data for JSON; raise `BadInput` if no play can reach it."""
-        return _part(replace(self.facts, before_simulating=before_simulating), path)
+        facts = replace(self.facts, before_simulating=before_simulating) if before_simulating else self.facts
+        return _part(facts, path)
 
     def is_stored(self, path: str) -> bool:
         """Return whether a path can be answered, or refused, without simulating."""
