@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
+from itertools import islice
 from typing import Any
 
 from ceasefire.page.replay.opening import opening_replication
 from ceasefire.page.request import CeasefireRequest, explanation, playback
 from experiments.compiled import simulate_over_sets
+from experiments.uncertainty.parameter_sets import blocks
 
 
 def stored_replays(count: int, with_reruns: bool, runs: int) -> Iterator[tuple[str, Any]]:
@@ -24,12 +26,9 @@ def stored_replays(count: int, with_reruns: bool, runs: int) -> Iterator[tuple[s
         Number of replications to choose from.
     """
     usual = CeasefireRequest.parse({})
-    outcomes = simulate_over_sets(usual.undrawn, usual.seed, range(runs))
-    endings = outcomes["ending"]
-    lost = [k for k, ending in enumerate(endings) if ending != "survived"]
-    held = [k for k, ending in enumerate(endings) if ending == "survived"]
-    opening = opening_replication(runs)
-    chosen = [*dict.fromkeys([opening, *held[: count // 2], *lost])][:count]
+    held = islice(_replications(usual, runs, held=True), count // 2)
+    lost = islice(_replications(usual, runs, held=False), count)
+    chosen = [*dict.fromkeys([opening_replication(runs), *held, *lost])][:count]
     listed: list[dict[str, Any]] = []
     for request in (replace(usual, replication=k) for k in chosen):
         story = {**playback(request), "why": explanation(request)}
@@ -43,3 +42,10 @@ def stored_replays(count: int, with_reruns: bool, runs: int) -> Iterator[tuple[s
         changes = {rerun["key"]: rerun["settings"] for rerun in reruns}
         listed.append({"run": name, "ending": story["ending"], "reruns": changes})
     yield "runs", listed
+
+
+def _replications(request: CeasefireRequest, runs: int, held: bool) -> Iterator[int]:
+    """Yield the replications that last, or those that do not, simulating only as many as are asked for."""
+    for block in blocks(range(runs)):
+        endings = simulate_over_sets(request.undrawn, request.seed, block)["ending"]
+        yield from (k for k, ending in zip(block, endings, strict=True) if (ending == "survived") == held)
