@@ -23,8 +23,6 @@ from ceasefire.page import document
 from ceasefire.page.article import answers
 from ceasefire.publishing.anchors import anchor
 from ceasefire.publishing.findings import (
-    DETAILS_BEGIN,
-    DETAILS_END,
     HEADLINE_BEGINS,
     HEADLINE_ENDS,
     STUDIES,
@@ -177,24 +175,6 @@ def test_the_answer_replaces_the_text_between_the_marks():
     assert re.search(r"risk of direct war .*%, or .*% on average if the assumptions vary", found)
     assert "| Monitoring only" not in found
     assert found.count("\n| ") == 1 + 6, "the table of survival in other cases"
-    assert with_headline(found, made_paper("helps"), "ceasefire findings") == found
-
-
-@pytest.mark.slow
-def test_a_readme_can_show_the_details_apart_from_the_result_to_quote():
-    old = f"{HEADLINE_BEGINS}\n{HEADLINE_ENDS}\nbetween\n{DETAILS_BEGIN}\nold\n{DETAILS_END}\nafter\n"
-    found = with_headline(old, made_paper("helps"), "ceasefire findings")
-    first, second = found.split("\nbetween\n")
-    assert "its reliability" in first and "| Ukraine alone" in first and "| Monitoring only" not in first
-    assert re.search(r"\| The plan +\| 65% \(60 to 70\) +\| 65% \(60 to 70\)", second)
-    assert second.count("\n| ") == 1 + 3
-    assert (
-        "| The plan" in second
-        and "renounces" in second
-        and "[" not in second
-        and "In the model" not in second
-    )
-    assert second.endswith(f"{DETAILS_END}\nafter\n") and "\nold\n" not in found
     assert with_headline(found, made_paper("helps"), "ceasefire findings") == found
 
 

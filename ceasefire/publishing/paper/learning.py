@@ -16,20 +16,18 @@ from ceasefire.solvers.learning.pipeline import (
     BOTH,
     BUILT_IN,
     FRAMEWORK,
-    LEARNED,
     PAYOFF,
     PAYOFF_WITH_WAR,
     PROFILE,
     SHORTFALL,
     UTILITY,
-    WAR_PAYS,
     WITH_WAR,
 )
-from ceasefire.solvers.learning.result import ESTIMATES, POLICIES, RUSSIAS, LearningResult
+from ceasefire.solvers.learning.result import ESTIMATES, RUSSIAS, LearningResult
 
 ARMS = {MONITORING_ONLY: MONITORING_ONLY, UKRAINE_ALONE: UKRAINE_ALONE, FRAMEWORK: "the plan"}
-GAIN, EDGE = "gain", "edge"
-"""Keys for a learned policy's gain in its objective: over the built-in agent, and over the other learned policy."""
+GAIN = "gain"
+"""The key for a learned policy's gain in its objective over the built-in agent."""
 COLUMNS = {
     HOLDS: "lasts a year, %",
     "attacks": "major attacks per year",
@@ -37,7 +35,7 @@ COLUMNS = {
     UTILITY: "Russia’s utility",
     GAIN: "gain from learning",
 }
-DIGITS = {"war": 3, UTILITY: 0, WITH_WAR: 0, GAIN: 0, EDGE: 0, "incursions": 1, "strikes": 1, "intensity": 3}
+DIGITS = {"war": 3, UTILITY: 0, WITH_WAR: 0, GAIN: 0, "incursions": 1, "strikes": 1, "intensity": 3}
 DIGITS |= {PAYOFF: 0, PAYOFF_WITH_WAR: 0, SHORTFALL: 3}
 POLICY_WORDS = (
     {name: f"the {words} Russia" for name, words in RUSSIAS.items()}
@@ -80,8 +78,6 @@ def _stored_numbers(result: LearningResult) -> Iterator[NamedEstimate]:
         names = [(quantity, places[arm, baseline])] if (arm, baseline) in places else []
         if (quantity, baseline) == (objectives.get(russia), BUILT_IN):
             names.append((GAIN, arm))
-        if (quantity, baseline) == (objectives[WAR_PAYS], LEARNED):
-            names.append((EDGE, arm))
         what = f"{quantity} with {ARMS[arm]} and {POLICY_WORDS[russia]}"
         for key, place in names:
             yield number(
@@ -94,10 +90,6 @@ def _stored_numbers(result: LearningResult) -> Iterator[NamedEstimate]:
                 what=f"{what}, against {baseline}" if baseline else what,
                 source=f"{ESTIMATES}: quantity={quantity}, russia={russia}, arm={arm}, baseline={baseline}",
             )
-    runs = {"runs": result.row(HOLDS, BUILT_IN).runs, "search-runs": result.policies["search_runs"].max()}
-    for key, count in runs.items():
-        source = ESTIMATES if key == "runs" else POLICIES
-        yield number(name_of(LEARNING, key), count, digits=0, what=f"{key} for each policy", source=source)
 
 
 def learning_table(numbers: Mapping[str, NamedEstimate]) -> Table:
