@@ -128,13 +128,14 @@ def test_more_runs_draw_new_sets_and_keep_the_old_ones_in_quarantine(copied):
 
 
 @pytest.mark.slow_cases(1)
-@pytest.mark.parametrize("repeats_change", [True, False])
 @pytest.mark.parametrize(
-    ("frameworks", "options"),
+    ("frameworks", "options", "repeats_change"),
     [
-        pytest.param(["plan", "snapback"], {}, id="framework"),
-        pytest.param(["plan"], {"quantity": "major_attacks"}, id="quantity"),
-        pytest.param(["plan"], {"runs": 204}, id="runs", marks=pytest.mark.long),
+        (["plan", "snapback"], {}, True),
+        (["plan"], {"quantity": "major_attacks"}, True),
+        (["plan"], {"quantity": "major_attacks"}, False),
+        (["plan"], {"runs": 204}, True),
+        (["plan"], {"runs": 204}, False),
     ],
 )
 def test_a_folder_that_was_resumed_with_another_question_opens_with_that_question(
@@ -145,7 +146,16 @@ def test_a_folder_that_was_resumed_with_another_question_opens_with_that_questio
         del options["changes"]
     asked = ceasefire.compare(*frameworks, out=copied, resume=True, **options, **OPTIONS)
     opened = ceasefire.load(copied)
-    assert opened.answer().question == asked.answer().question
+    assert [*opened.changes[0]] == ["army"]  # a resumed folder keeps its what-if
+    answered = opened if repeats_change else opened.results
+    assert answered.answer().question == asked.answer().question
+
+
+def test_a_second_framework_does_not_silently_drop_a_folders_other_assumptions(copied):
+    answer = (copied / "answer.csv").read_bytes()
+    with pytest.raises(ceasefire.BadInput, match="one framework"):
+        ceasefire.compare("plan", "snapback", out=copied, resume=True, runs=200, days=365, **OPTIONS)
+    assert (copied / "answer.csv").read_bytes() == answer
 
 
 def test_a_what_if_answers_before_it_varies_the_assumptions_and_the_next_copies_its_unchanged_sets(
