@@ -4,17 +4,11 @@ from __future__ import annotations
 
 from analysis.one_run.history import LEVEL_PHRASES, History, Violation
 from analysis.wording.phrases import capital
+from analysis.wording.places import at
 from environment.narration.choice_words import CHOICES, reason_phrases
 from environment.narration.responses import BLOCKED, DECLINE, FORCE, STATUSES, SUPPORT, Call
 from environment.support.formatting import counted, listed, told_apart, who
 
-PLACES = {
-    "Kherson and lower Dnipro": "at Kherson",
-    "Sloviansk and Siversk": "at Sloviansk",
-    "Vovchansk and Kharkiv border": "on the Kharkiv border",
-    "Sumy border": "on the Sumy border",
-}
-"""Short phrases for the sectors whose names do not fit after "at"."""
 UNITED_STATES = "United States"
 VERBS = CHOICES | {BLOCKED: "is blocked"}
 """The verb phrase for each status of one state."""
@@ -24,11 +18,6 @@ PLURALS = {
     DECLINE: "decline",
     BLOCKED: "are blocked",
 }
-
-
-def at(sector: str) -> str:
-    """Return a sector's name as a phrase of place, such as "at Kherson"."""
-    return PLACES.get(sector, f"at {sector}")
 
 
 def turnout(call: Call) -> str:

@@ -8,8 +8,8 @@ import re
 import pytest
 
 from agents.russia import Russia
-from analysis.one_run.account import at
 from analysis.one_run.history import History
+from analysis.wording.places import at
 from ceasefire.page.dashboard import pictures
 from ceasefire.page.dashboard.breach import open_breaches
 from ceasefire.page.dashboard.decisions import HELD_BACK, NOT_BEST, russias_options

@@ -9,7 +9,7 @@ from collections import Counter
 import pytest
 
 from agents.doing import Snapshot
-from analysis.one_run.account import at
+from analysis.wording.places import at
 from ceasefire.game.core import Game
 from ceasefire.page.dashboard import pictures
 from ceasefire.page.dashboard.ending import explain_ending

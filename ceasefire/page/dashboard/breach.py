@@ -5,8 +5,9 @@ from __future__ import annotations
 import math
 from typing import NamedTuple
 
-from analysis.one_run.account import at, strength, tally
+from analysis.one_run.account import strength, tally
 from analysis.one_run.history import LEVEL_PHRASES, CaseHistory, Violation
+from analysis.wording.places import at
 from ceasefire.page.dashboard.model import fatal_violation, history_of
 from environment.frameworks.framework import Tier
 from environment.frameworks.triggers import AT_LEAST

@@ -12,8 +12,8 @@ from itertools import islice
 from typing import Any
 from weakref import WeakKeyDictionary
 
-from analysis.one_run.account import at
 from analysis.one_run.history import LEVEL_PHRASES
+from analysis.wording.places import at
 from ceasefire.game.news import when
 from ceasefire.page.dashboard.model import fatal_violation, history_of, rows_since
 from ceasefire.page.dashboard.peace_or_war import Weighing, reviews_by_built_in_rule, weigh, weighing_at

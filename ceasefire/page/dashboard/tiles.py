@@ -8,7 +8,8 @@ from html import escape
 from typing import NamedTuple
 
 from agents.doing import Activity, Snapshot
-from analysis.one_run.account import at, blockage
+from analysis.one_run.account import blockage
+from analysis.wording.places import at
 from ceasefire.page.dashboard.breach import open_breaches
 from ceasefire.page.dashboard.model import history_of
 from environment.data import tables

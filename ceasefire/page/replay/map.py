@@ -13,7 +13,7 @@ from html import escape
 from pathlib import Path
 from typing import Any
 
-from analysis.one_run.account import at
+from analysis.wording.places import at
 from environment.data import tables
 
 LABEL_POSITIONS = (

@@ -7,9 +7,10 @@ from typing import Any, NamedTuple
 
 from analysis.estimation.reported import NORMAL_95, Estimate
 from analysis.estimation.verdicts import SMALL_SHARE, Verdict, verdict_of
-from analysis.one_run.account import at, cause_of_ending
+from analysis.one_run.account import cause_of_ending
 from analysis.wording import phrases
 from analysis.wording.phrases import trend
+from analysis.wording.places import at
 from ceasefire.game import orders, wording
 from ceasefire.game.core import Game
 from ceasefire.game.debrief import COST, under_orders
