@@ -90,4 +90,4 @@ def test_a_comparison_with_ranges_gives_its_ranking_once(tmp_path, monkeypatch):
             "compare", "plan", *ranges, "--runs", "400", "--days", "3", "--out", "out", "--workers", "1"
         ).split()
     )
-    assert text.count(ceasefire.Results("out").what_matters().finding()) == 1
+    assert text.count(f"Result {ceasefire.Results('out').what_matters().finding()}") == 1
