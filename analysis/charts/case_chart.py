@@ -129,7 +129,9 @@ def plot_cases(
         axes.set_xlabel(
             textwrap.fill(axes.get_xlabel(), SHORT_LABEL_LETTERS, break_on_hyphens=False), wrap=False
         )
-    _write_columns(rightmost, heads, cases)
+    _write_columns(
+        rightmost, heads, cases, offset=12 if has_panel else 18
+    )  # clears the label of a level of 100%
     return axes
 
 
