@@ -164,7 +164,7 @@ def test_talks_and_solvers_name_the_alternative(use, key, value, alternative):
     [
         ("army=600,000", "600,000 soldiers", "army_deters"),
         ("troops=10k", "10,000 troops", "troops"),
-        ("signature_day=20", "on day 20", "late_signature"),
+        ("signature_day=20", "to day 20", "late_signature"),
         ("guarantee_years=15", "15 years", "term"),
     ],
 )
