@@ -129,9 +129,8 @@ def plot_cases(
         axes.set_xlabel(
             textwrap.fill(axes.get_xlabel(), SHORT_LABEL_LETTERS, break_on_hyphens=False), wrap=False
         )
-    _write_columns(
-        rightmost, heads, cases, offset=12 if has_panel else 18
-    )  # clears the label of a level of 100%
+    offset = 12 if has_panel else 18  # the label of a level of 100% reaches beyond the axis
+    _write_columns(rightmost, heads, cases, offset=offset)
     return axes
 
 
