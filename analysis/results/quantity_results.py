@@ -93,7 +93,7 @@ class QuantityResults(Result):
     def exhibit_of_cases(self) -> Exhibit:
         """Return the exhibit that compares the cases, with a note on the leading one of any ranges."""
         ranking = self._subject.ranking
-        exhibit = self.comparison.exhibit().with_notes([ranking.finding()] if ranking else [])
+        exhibit = self.comparison.exhibit().with_notes([ranking.remark] if ranking else [])
         return replace(exhibit, numbers=self.numbers)
 
     @property

@@ -141,6 +141,11 @@ class RangeResults(Result):
         """Return the range that matters most, with a table of the quantity at both ends of each."""
         return replace(self._exhibit.exhibit(), numbers=self.numbers)
 
+    @property
+    def remark(self) -> str:
+        """What another exhibit says about the ranges: which one leads, or why they cannot be ranked."""
+        return self.finding() if self.effects else self.answer().warnings[-1]
+
     def finding(self) -> str:
         """Return the first line of the result, which is also the title of the chart."""
         return self._exhibit.results[0]

@@ -73,7 +73,7 @@ class SeveralQuantities(QuantityResults):
         """Return the exhibit, with a line and some rows for each quantity."""
         exhibit = joint_exhibit(self._experiment, [part.comparison for part in self._parts])
         rankings = [ranking for part in self._parts if (ranking := part._subject.ranking)]
-        return replace(exhibit.with_notes(ranking.finding() for ranking in rankings), numbers=self.numbers)
+        return replace(exhibit.with_notes(ranking.remark for ranking in rankings), numbers=self.numbers)
 
     def numbers(self) -> Iterator[NumberRow]:
         """Yield the rows of ``answer.csv`` for each quantity."""
