@@ -404,12 +404,7 @@ def test_out_writes_the_same_report_and_never_replaces_user_files(folder, tmp_pa
     done = ceasefire("report", str(folder), "--out", str(out), "--format", "json")
     assert done.exit_code == 0, done.output
     output = json.loads(done.stdout)
-    assert output["report"] == str(out) and set(output["figures"]) == {
-        "estimates",
-        "effect",
-        "incidence",
-        "spread",
-    }
+    assert output["report"] == str(out) and set(output["figures"]) == {"estimates", "incidence", "spread"}
     assert set(output["files"]) == set(digests(out)) == set(digests(folder / "report"))
     assert digests(out) == digests(folder / "report")
     (out / "chapter.tex").write_text("mine", "utf-8")

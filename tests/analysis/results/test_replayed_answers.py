@@ -200,7 +200,7 @@ def test_the_same_days_agree_with_a_count_row_by_row(swept):
 def test_a_rise_in_attacks_that_comes_only_from_survival_vanishes_on_the_same_days(tmp_path):
     """The apparent rise is about 10%, and the test detects a remaining bias of 2%."""
     settings = {"opportunities.motive_spread": 1, "beliefs.credibility": 0}
-    results = ceasefire.compare(settings=settings, runs=400, out=tmp_path / "out", **QUIET)
+    results = ceasefire.compare(settings=settings, runs=1600, out=tmp_path / "out", **QUIET)
     about = partial(results.about, "major_attacks_change", "Ukraine alone", workers=1)
     assert about().tidy()["low"].item() > 0
     fair = about(same_days=True).tidy()
