@@ -184,8 +184,8 @@ def exercise_numbers(talks, exercise):
     }
     if not talks.game:
         return found
-    orders = response_digits([each.choice for each in crises.crises_decided(talks.game)])
-    ceasefire = f"{talks.seed}/1/{drafts[-1]}/{response_digits(talks.doctrine)}"
+    orders = response_digits(tuple(each.choice for each in crises.crises_decided(talks.game)))
+    ceasefire = f"{talks.seed}/1/{drafts[-1]}/{response_digits(tuple(talks.doctrine))}"
     stories = [
         exercise.part(f"story/{ceasefire}/{orders[:count] or '-'}") for count in range(len(orders) + 1)
     ]
