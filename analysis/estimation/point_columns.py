@@ -98,11 +98,6 @@ def joined(table: pd.DataFrame) -> pd.DataFrame:
     return with_cells(table).drop(columns=place_columns(table))
 
 
-def own_name(framework: str, study: Study) -> str:
-    """Return the name under which results list a framework that a study refers to by its file."""
-    return str(study.files.get(framework, {}).get("name") or framework)
-
-
 def with_parameters(table: pd.DataFrame, study: Study) -> pd.DataFrame:
     """Return a table in its public form, with an additional column for each swept parameter.
 
@@ -115,7 +110,7 @@ def with_parameters(table: pd.DataFrame, study: Study) -> pd.DataFrame:
     """
     table, columns = joined(table), study.columns()
     texts = (
-        [cell(own_name(str(value), study) if key == "framework" else value) for key, value in row.items()]
+        [cell(study.own_name(str(value)) if key == "framework" else value) for key, value in row.items()]
         for row, _ in columns
     )
     names = {join.join(row): point for point, row in enumerate(texts) for join in (JOIN, ", ")}

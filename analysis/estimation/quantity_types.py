@@ -19,6 +19,9 @@ if TYPE_CHECKING:
 
 type Direction = Literal["higher", "lower"]
 
+MORE_IS_BETTER = ("days_survived", "relapse_days", "deadlines_met", "response_strength")
+"""Outcomes for which an increase is an improvement. For all others, a decrease is."""
+
 
 def _one_per_run(arm: Arm) -> Floats:
     return arm.each

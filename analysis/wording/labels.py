@@ -7,8 +7,7 @@ import re
 from collections import Counter
 from typing import TYPE_CHECKING, NamedTuple
 
-from analysis.estimation.point_columns import own_name
-from analysis.estimation.vocabulary import MORE_IS_BETTER
+from analysis.estimation.quantity_types import MORE_IS_BETTER
 from analysis.wording.setting_words import setting_label, value_words
 from environment.frameworks.names import PLAN
 from environment.support.formatting import fixed
@@ -257,5 +256,5 @@ def point_titles(study: Study) -> list[str]:
     counts = Counter(titles.values())
     for name, title in titles.items():
         if counts[title] > 1:
-            titles[name] = f"{title} ({own_name(name, study)})"
+            titles[name] = f"{title} ({study.own_name(name)})"
     return [titles[name] for name in names]

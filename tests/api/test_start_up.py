@@ -36,6 +36,14 @@ def test_a_command_imports_only_the_slow_libraries_that_it_needs(words, needed, 
 
 
 @pytest.mark.slow
+def test_a_single_run_imports_neither_tables_nor_estimators():
+    code = "import ceasefire, sys; ceasefire.main(['run', '--days', '2'], standalone_mode=False)"
+    imported = python("-c", f"{code}; print(*sys.modules)").stdout.splitlines()[-1].split()
+    assert "analysis.one_run.summary" in imported
+    assert not {"pandas", "scipy.special"} & {*imported}
+
+
+@pytest.mark.slow
 def test_a_comparison_without_figures_imports_nothing_for_them_or_for_regressions(tmp_path):
     assert slow_libraries_of(f"print(ceasefire.compare(**{SMALL}))", tmp_path) <= {"pandas", "scipy.linalg"}
 

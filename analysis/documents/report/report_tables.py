@@ -36,7 +36,7 @@ from analysis.estimation.effects.spread import notable_runs
 from analysis.estimation.effects.study_tables import ending_estimates
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate
-from analysis.estimation.point_columns import joined, own_name, place_cells, place_columns
+from analysis.estimation.point_columns import joined, place_cells, place_columns
 from analysis.estimation.quantities import HOLDS
 from analysis.estimation.quantity_text import describe_period
 from analysis.estimation.reported import ENDS
@@ -237,7 +237,7 @@ def _survival_frame(data: ReportContext, means: Iterable[_PointMeans], over_sets
     study, rows = data.study, []
     values = study.rows()
     for point, runs, estimates in means:
-        framework = own_name(study.settings_at(values[point])[0], study)
+        framework = study.own_name(study.settings_at(values[point])[0])
         place = values[point] | {"framework": framework}
         row: dict[str, Any] = {
             "framework": framework,
