@@ -233,8 +233,9 @@ class ExperimentResults(Result):
         Examples
         --------
         >>> import ceasefire
-        >>> ceasefire.compare(runs=8, days=30, workers=1).why("major_attacks").finding()
-        'these runs cannot tell whether the number of major attacks changes'
+        >>> why = ceasefire.compare(runs=8, days=30, workers=1).why("major_attacks")
+        >>> "makes no clear difference to the number of major attacks" in why.finding()
+        True
         """
         if self.study.sample:
             raise CeasefireError(f"why cannot explain a sampled study; {WHY_NEEDS}")

@@ -348,7 +348,7 @@ class Results(EffectAnalyses, SurvivalAnalyses, ExperimentResults):
         --------
         >>> import ceasefire
         >>> mine = ceasefire.compare(reliability=ceasefire.between(0.15, 0.6), runs=8, days=30, workers=1)
-        >>> mine.what_matters().answer().sentences
+        >>> mine.what_matters().answer().warnings
         ['At least 400 runs are needed to tell which range matters.']
         """
         # Pass the folder lazily, because reading `source` raises an error if the runs are not stored.

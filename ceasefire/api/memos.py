@@ -47,7 +47,7 @@ def memo(
     --------
     >>> import ceasefire
     >>> plan = ceasefire.compare(runs=8, days=30, workers=1)
-    >>> ceasefire.memo([plan, plan.about("cost")], "plan.docx").name
+    >>> ceasefire.memo([plan, plan.about("cost")], "results/plan.docx").name
     'plan.docx'
     """
     title = checked_question(question)
