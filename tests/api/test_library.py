@@ -166,7 +166,11 @@ def test_a_sampled_study_prints_summarises_and_plots_the_same_numbers(method: st
     first = results.summary().iloc[:, 0]
     assert first.notna().all() and len(first) == len(results.answer().rows)
     percent = ">99%" if 0.995 <= first.iloc[-1] < 1.0 else f"{first.iloc[-1]:.0%}"
-    assert {f"{first.iloc[-1]:.2f}", percent} & {row[1] for row in results.answer().rows}
+    levels = {row[1].partition(" (")[0] for row in results.answer().rows}  # an interval may follow
+    assert {f"{first.iloc[-1]:.2f}", percent} & levels
+    if method == "morris":
+        expected = [f"{value:.2f} ({low:.2f} to {high:.2f})" for value, low, high in results.summary().values]
+        assert [row[1] for row in results.answer().rows] == expected
     drawn = [np.ravel(line.get_data()) for line in results.plot(Figure().subplots()).lines]
     assert first.iloc[-1] in np.concatenate(drawn)
     if method == "posterior":

@@ -25,6 +25,7 @@ from experiments.settings.scenario import listed_frameworks
 from experiments.talks.setting import resolve_talks
 from experiments.talks.terms import ceasefire as treaty_scenario
 from tests.support.command_line import printed
+from tests.support.outputs import web_text
 
 NAME = "article-5"
 (CAVEAT,) = frameworks.caveats([NAME])
@@ -154,7 +155,7 @@ def test_a_comparison_and_everything_read_from_its_folder_have_the_caveat(tmp_pa
         "a section of effects": printed("effects", folder, "--section", "precision"),
         "effects as JSON": " ".join(json.loads(printed("effects", folder, "--format", "json"))["notes"]),
         "Results": ceasefire.Results(folder),
-        "web app": " ".join(folders.stored_answer(tmp_path, {"folder": "stored"})["notes"]),
+        "web app": web_text(folders.stored_answer(tmp_path, {"folder": "stored"})),
     }
     printed("report", folder)
     outputs["report"] = (Path(folder) / "report" / "report.html").read_text("utf-8").partition("<table")[0]

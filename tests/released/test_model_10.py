@@ -34,9 +34,20 @@ def test_every_later_parameter_has_a_value_for_version_10():
 @pytest.mark.long
 def test_a_comparison_gives_the_published_headline(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    answer = str(compare(runs=400, workers=1, **TEN))
-    for published in ("49% (29 to 68)", "60% (31 to 82)", "74% (35 to 95)", "+14 (8 to 22)"):
-        assert published in answer
+    results = compare(runs=400, workers=1, **TEN)
+    levels = results.estimates.query("quantity == 'holds' and baseline == ''")
+    ranges = {
+        row.framework: f"{row.estimate:.0%} ({100 * row.p05:.0f} to {100 * row.p95:.0f})"
+        for row in levels.itertuples()
+    }
+    assert ranges == {
+        "monitoring only": "49% (29 to 68)",
+        "Ukraine alone": "60% (31 to 82)",
+        "multi-tier": "74% (35 to 95)",
+    }
+    rows = results.answer().rows
+    assert [row[1] for row in rows] == ["74%", "60%", "49%"]
+    assert rows[0][2] == "+14 (8 to 22)"
 
 
 @pytest.mark.long
