@@ -66,6 +66,7 @@ from ceasefire.publishing.trace import CALCULATIONS
 from ceasefire.solvers.learning.result import LearningResult
 from environment.errors import BadInput, CeasefireError
 from experiments import sweep
+from experiments.designs.design import with_merged_baselines
 from experiments.designs.study import NESTED, load_study, override
 from experiments.storage.finishing import mark_finished
 from experiments.storage.folder import store_file
@@ -127,7 +128,7 @@ def simulate_studies(folder, names):
         for name in names:
             each = plan.studies[name]
             arms = NESTED if "--split" in PaperResults(plan, folder).command(name) else None
-            study = override(each.load(), "test", arms=arms)
+            study = with_merged_baselines(override(each.load(), "test", arms=arms))
             sweep.run_sweep(study, folder / name, runs=RUNS, progress=False)
             mark_finished(folder / name)
             store_answers(PaperResults(plan, folder), name, workers=1)
@@ -362,6 +363,7 @@ def test_the_manifest_lists_every_file_with_its_digest(built, results):
         *results.plan.studies,
         *OTHER_RESULTS,
         *VARIED_TERMS.values(),
+        "choices",
         "learning",
     }
 
