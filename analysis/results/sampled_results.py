@@ -434,9 +434,8 @@ class SampledResults(ExperimentResults):
     def _numbers(self) -> Iterator[NumberRow]:
         """Yield the pooled effect on the primary outcome, or its sensitivity to each parameter."""
         for case, name, estimate in self.estimate_rows():
-            yield NumberRow(
-                case, self._measure, "share" if name == "effect" else "index", estimate, MONITORING_ONLY
-            )
+            unit = PERCENT if name == "effect" else "index"
+            yield NumberRow(case, self._measure, unit, estimate, MONITORING_ONLY)
 
     def plot(
         self, ax: Axes | None = None, *, plain: bool = False, paired: bool = False, kind: ChartKind = "auto"
@@ -474,6 +473,8 @@ class SampledResults(ExperimentResults):
         chart = FactorChart(
             [factor], [0], estimates, self._measure, None, over_sets=False, is_difference=True
         )
+        if not self._quantity:
+            chart = replace(chart, unit=PERCENT, describe=SHARES.level)
         if plain:
             return plot_chart(chart, ax)
         exhibit = self.usual_answer()
