@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from functools import cached_property
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.number_rows import NumberRow
@@ -142,10 +142,8 @@ class CaseTable:
         points = [TableCase(place) for place in factorial.layout.exported_cells if not self._is_listed(place)]
         for case in (*points, *self.baselines):
             if difference := self.difference(case):
-                row = NumberRow.change(self._columns(case), factorial.measure, difference.estimate, start)
-                yield row._replace(
-                    quantity=f"{factorial.measure.noun.removeprefix('the ')} minus the reference"
-                )
+                columns = {"framework": case.arm} if case.arm else factorial.layout.cells[case.place].columns
+                yield NumberRow.gap(columns, factorial.measure, difference.estimate, start)
 
     def _is_listed(self, place: Place) -> bool:
         """Return whether `change_rows` has the difference of a design point from the reference."""
@@ -155,6 +153,3 @@ class CaseTable:
         if len(changed) != 1 or changed[0] not in self._effects_at_start:
             return False
         return self.factorial.reference(changed[0]) == self.start[changed[0]]
-
-    def _columns(self, case: TableCase) -> Mapping[str, Any]:
-        return {"framework": case.arm} if case.arm else self.factorial.layout.cells[case.place].columns

@@ -55,6 +55,12 @@ class NumberRow(NamedTuple):
             is_change=True,
         )
 
+    @classmethod
+    def gap(cls, case: Mapping[str, Any], measure: Measure, estimate: Estimate, start: str) -> NumberRow:
+        """Return the row of a quantity's difference from `start`, the reference row of an exhibit."""
+        row = cls.change(case, measure, estimate, start)
+        return row._replace(quantity=f"{measure.noun.removeprefix('the ')} minus the reference")
+
 
 def level_rows(factorial: Factorial) -> Iterator[NumberRow]:
     """Yield a quantity at every design point and, if it is a level, in both baselines.

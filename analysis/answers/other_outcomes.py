@@ -158,7 +158,7 @@ class OtherOutcomes:
         return LABELS[name]
 
     @cached_property
-    def _column_names(self) -> list[str]:
+    def column_names(self) -> list[str]:
         """Two of survival, major attacks and the risk. A ranking has the cost in place of major attacks."""
         if not self._has_columns:
             return []
@@ -178,7 +178,7 @@ class OtherOutcomes:
     def columns(self, cases: Sequence[HasLevel]) -> list[Column]:
         """Return the levels of at most two outcomes in some cases."""
         columns = []
-        for name in self._column_names:
+        for name in self.column_names:
             factorial = self._outcomes.get(name) or self._experiment.factorial(name)
             head = {ATTACKS: "major attacks a year", COST: "cost, deliveries a year"}.get(
                 name
@@ -190,7 +190,7 @@ class OtherOutcomes:
     @property
     def shows_cost(self) -> bool:
         """Whether one of the `columns` is the cost."""
-        return COST in self._column_names
+        return COST in self.column_names
 
     @cached_property
     def _movements(self) -> dict[str, list[Movement]]:
@@ -208,7 +208,7 @@ class OtherOutcomes:
         kinds = [each for each in candidates if each[0] in KINDS]
         candidates = [each for each in candidates if each not in kinds[1:]]  # only the gravest
         candidates.sort(key=lambda each: each[1].is_better)
-        by_need = sorted(candidates, key=lambda each: (each[1].is_better, each[0] in self._column_names))
+        by_need = sorted(candidates, key=lambda each: (each[1].is_better, each[0] in self.column_names))
         return [each for each in candidates if each in by_need[:MOST_LINES]]
 
     def _adds_something(self, name: str, movement: Movement) -> bool:
@@ -219,7 +219,7 @@ class OtherOutcomes:
             return False
         if name in (SURVIVAL, self._risk, ATTACKS):
             is_plain_gain = movement.is_better and not self._is_asked_worse(movement.pair)
-            return not (is_plain_gain and name in self._column_names)
+            return not (is_plain_gain and name in self.column_names)
         if name in KINDS and movement.is_better:
             return False
         if ATTACKS not in self._outcomes:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, partial
 from typing import NamedTuple
 
 import numpy as np
@@ -17,7 +17,7 @@ from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_notes import exhibit_of
 from analysis.answers.exhibit_table import ExhibitTable, Row
 from analysis.answers.number_rows import PERCENT, NumberRow, compared_rows, level_rows
-from analysis.answers.other_outcomes import CasePair, HasLevel, OtherOutcomes
+from analysis.answers.other_outcomes import CasePair, HasLevel, OtherOutcomes, outcome_rows
 from analysis.answers.patterns import Pattern
 from analysis.answers.threshold_search import ThresholdSearch
 from analysis.estimation.effects.factorial import Factorial, Place
@@ -44,7 +44,7 @@ WITHOUT_THRESHOLD = {
 
 
 class _Between(NamedTuple):
-    """A `value` of the setting that lies among the `tested` ones, which are given by their places."""
+    """A `value` of the setting that lies among the `tested` ones, which are given by their places; NaN if none."""
 
     value: float
     tested: dict[Place, float]
@@ -53,14 +53,6 @@ class _Between(NamedTuple):
         """Interpolate a quantity at this value."""
         levels = [factorial.estimate(place).value for place in self.tested]
         return Estimate(float(np.interp(self.value, list(self.tested.values()), levels)))
-
-
-class _Target(NamedTuple):
-    """A target that is only a number, and so has no other outcomes."""
-
-    def level(self, factorial: Factorial) -> Estimate:
-        """Return an unknown level."""
-        return NOTHING
 
 
 type _CaseRow = tuple[HasLevel, Row]
@@ -82,6 +74,8 @@ class ThresholdAnswer:
         self._small = search.measure.small_amount(search.goal)
         gaps = zip(search.tested, search.gaps, strict=True)
         self._gaps = {point: Difference(gap, self._small) for point, gap in gaps}
+        tested = {self._places[point]: value for point, value in search.tested.items()}
+        self._threshold = _Between(search.threshold.estimate.value, tested)
 
     def _level(self, point: int) -> float:
         return self._factorial.estimate(self._places[point]).value
@@ -112,12 +106,8 @@ class ThresholdAnswer:
             value = f"{search.rounded(estimate.value)} or {'more' if is_rising else 'less'}"
             return Pattern.THRESHOLD.line(value=value, interval=search.threshold_interval, **gaps)
         start, *_, end = self._names.values()
-        return Pattern.TARGET_MET.line(count=self._count_met, start=start, end=end, **gaps)
-
-    @property
-    def _count_met(self) -> str:
-        met, tested = len(self.search.meeting_points), len(self.search.tested)
-        return f"{met or 'none'} of the {tested}"
+        count = f"{len(search.meeting_points) or 'none'} of the {len(search.tested)}"
+        return Pattern.TARGET_MET.line(count=count, start=start, end=end, **gaps)
 
     def _tested_rows(self) -> list[_CaseRow]:
         """Return a row for each tested value and for any threshold, in ascending order."""
@@ -128,12 +118,11 @@ class ThresholdAnswer:
             row = Row(f"{name} (assumed)" if is_assumed else name, self._level(point), self._gaps[point])
             rows.append((TableCase(self._places[point]), row))
         if search.threshold.status == REACHED:
-            threshold = search.threshold.estimate.value
-            tested = {self._places[point]: value for point, value in search.tested.items()}
+            threshold = self._threshold.value
             difference = None if search.rival is None else Difference(NOTHING)
             row = Row(f"{search.rounded(threshold)} (threshold)", search.goal, difference)
-            position = sum(value < threshold for value in tested.values())
-            rows.insert(position, (_Between(threshold, tested), row))
+            position = sum(value < threshold for value in search.tested.values())
+            rows.insert(position, (self._threshold, row))
         return rows
 
     def _target_rows(self) -> list[_CaseRow]:
@@ -144,7 +133,7 @@ class ThresholdAnswer:
             return [(TableCase(self._places[search.rival]), Row(label, search.goal, None))]
         if search.threshold.status == REACHED:
             return []
-        return [(_Target(), Row("target", search.goal, None))]
+        return [(self._threshold, Row("target", search.goal, None))]
 
     def _baseline_rows(self) -> list[_CaseRow]:
         """Return a row for each baseline or, if it moves with the setting, one for each end of the range."""
@@ -226,12 +215,29 @@ class ThresholdAnswer:
             also=others.lines(),
         )
         exhibit = with_other_outcomes(exhibit.with_notes(self._notes()), others, measure.is_rate)
-        return replace(exhibit, numbers=self._number_rows)
+        return replace(exhibit, numbers=partial(self._number_rows, others))
 
-    def _number_rows(self) -> Iterator[NumberRow]:
+    def _number_rows(self, others: OtherOutcomes) -> Iterator[NumberRow]:
         label = label_of(self.search.setting)
         unit = PERCENT if label.is_percentage else label.unit
         yield NumberRow({}, f"threshold of {label.text}", unit or "number", self.search.threshold.estimate)
         yield from compared_rows(self._factorial)
-        yield from level_rows(self._experiment.factorial("survival"))
         yield from table_numbers(self.search, self._experiment)
+        yield from outcome_rows(self._experiment)
+        yield from self._gap_rows()
+        for factorial in map(self._experiment.factorial, others.column_names):
+            row = NumberRow.level({}, factorial.measure, self._threshold.level(factorial))
+            yield row._replace(quantity=f"{row.quantity}, interpolated at the threshold")
+
+    def _gap_rows(self) -> Iterator[NumberRow]:
+        """Yield the target, and how far each case is from it. A baseline is not compared with a rival."""
+        search, measure = self.search, self._factorial.measure
+        target = NumberRow.level({}, measure, Estimate(search.goal))
+        yield target._replace(quantity=f"target for {measure.noun}")
+        if search.rival is None:
+            for row in level_rows(self._factorial):
+                yield NumberRow.gap(row.case, measure, search.gap_of(row.estimate), "the target")
+        else:
+            for place, gap in zip(self._threshold.tested, search.gaps, strict=True):
+                case = self._factorial.layout.cells[place].columns
+                yield NumberRow.gap(case, measure, gap, search.subject(search.rival))

@@ -20,6 +20,7 @@ from analysis.answers.comparison import Comparison
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_table import Bracket
 from analysis.answers.number_rows import PERCENT, POINTS, NumberRow
+from analysis.answers.other_outcomes import outcome_rows
 from analysis.answers.patterns import Pattern
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.study_notes import StudyNotes
@@ -224,7 +225,7 @@ class Uncertainty(Result):
         return exhibit.with_notes(notes)
 
     def _numbers(self) -> Iterator[NumberRow]:
-        """Yield each quantity's mean and median over all assumptions, and the shares of harm and help."""
+        """Yield each quantity's mean and median over all assumptions, the shares of harm and help, and the cases."""
         medians = self.summary()["median"]
         for _, name, estimate in self.estimate_rows():
             if name in SHARES_OF_SETS:
@@ -235,6 +236,8 @@ class Uncertainty(Result):
                 yield NumberRow(
                     {"statistic": statistic}, quantity, POINTS if baseline else PERCENT, value, baseline
                 )
+        yield from outcome_rows(Experiment.of(self._wording))
+        yield from self._comparison.cases.numbers()
 
     def _row(self, name: str) -> dict[str, float]:
         return {str(column): float(values[name]) for column, values in self.summary().items()}

@@ -17,9 +17,7 @@ from analysis.answers.study_facts import TableLine
 from analysis.answers.tidy import MAIN
 from analysis.answers.varied_assumptions import varied_rows, varied_table, with_varied_assumptions
 from analysis.answers.without_effect import with_changes
-from analysis.estimation.effects.factorial import Factorial, Place
 from analysis.estimation.over_assumptions import OverAssumptions
-from analysis.estimation.reported import Estimate
 from analysis.results.quantity_results import QuantityResults
 from analysis.wording.assumptions import assuming_briefly
 
@@ -61,18 +59,16 @@ class WhatIfAnswer:
             exhibit = with_varied_assumptions(self.general.comparison, self._varied)
         return replace(exhibit, numbers=self._numbers)
 
-    def _title(self, point: int) -> str:
-        return self._facts.title(TableLine(label="", point=point))
-
     def _numbers(self) -> Iterator[NumberRow]:
         """Yield the levels before and after the change, and their differences."""
         names = [*MAIN, ATTACKS, LESSER_VIOLATIONS, VIOLENCE]
         if self._facts.risk_period:
             names.append(WHOLE_RISK)
+        stage_factor = len(self._experiment.layout.factors) - 1
         for name in names:
             factorial = self._experiment.factorial(name)
             yield from level_rows(factorial)
-            changes = _changes_from_before(factorial)
+            changes = factorial.changes(stage_factor, level=0)
             for _, place in sorted(self._places.items()):
                 change = changes[place]
                 if name in MAIN or change.is_known:
@@ -106,7 +102,7 @@ class WhatIfAnswer:
             for stage, table in self._tables.items():
                 label = CURVE_NAMES[stage]
                 if len(self._places) > 1:
-                    label = f"{self._title(point)}, {label}"
+                    label = f"{self._facts.title(TableLine('', point))}, {label}"
                 days = scheduled_days(studies[stage], point)
                 curves.append(
                     LabelledCurve(table, TableLine(label, point), name=label, words=label, days=days)
@@ -145,9 +141,3 @@ def plot_what_if(ax: Axes | None, asked: QuantityResults, varied: OverAssumption
 
 def _all_rows(asked: QuantityResults, further_rows: Sequence[NumberRow]) -> list[NumberRow]:
     return [*asked.numbers(), *further_rows]
-
-
-def _changes_from_before(factorial: Factorial) -> dict[Place, Estimate]:
-    """Return each place's paired difference from the same framework before the change."""
-    stage_factor = len(factorial.layout.factors) - 1
-    return factorial.changes(stage_factor, level=0)

@@ -251,7 +251,11 @@ class Threshold(Kind):
             return [strength(**self.at_threshold)]
         return super().strengths(*labels)
 
+    def number(self, case, heading, start=""):
+        return super().number("(threshold)" if "at the threshold" in heading else case, heading, start)
+
     def _minus_reference(self, quantity, case, start):
+        start = start.replace("the target", "(threshold)")
         difference = super()._minus_reference(quantity, case, start)
         if "(threshold)" not in start:
             return difference
@@ -329,15 +333,15 @@ class Hypercube(Sample):
     def required(self):
         return {("all points",)}
 
+    def strengths(self, *labels):
+        return [self.points()["strength"].mean()]
+
     def number(self, case, heading, start=""):
-        [quantity] = self.quantities
-        if baselines := matching(BASELINES, case):
-            return Number(level(quantity, baselines[0]), UNITS[quantity])
-        mean = level(quantity, self.points()["strength"].mean())
-        if quantity == "violence":
-            unit = "%" if "interval" in heading else "share"  # only the exhibit has per cent
-            return Number(1 - mean / level(quantity, 0), unit, None, ("all points",))
-        return Number(mean, UNITS[quantity], None, ("all points",))
+        if self.quantities == ("violence",):
+            fall = 1 - level("violence", self.strengths()[0]) / level("violence", 0)
+            return Number(fall, "%", None, ("all points",))
+        number = super().number(case, heading, start)
+        return Number(number.value, number.unit, None, ("all points",))
 
 
 class AllAssumptions(Kind):

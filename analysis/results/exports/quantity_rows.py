@@ -48,9 +48,7 @@ def number_rows(subject: QuantitySubject, further: Sequence[Factorial]) -> Itera
 def _accompanying_rows(subject: QuantitySubject) -> Iterator[NumberRow]:
     """Yield the other outcomes, the changes with Ukraine alone, and those in the talks that agree in both cases."""
     experiment, factorial = subject.experiment, subject.factorial.in_own_units
-    selection = factorial.measure.selection
-    is_on_baseline = selection.arm or (selection.baseline and subject.factors)
-    if has_other_outcomes(experiment) and not is_on_baseline:
+    if has_other_outcomes(experiment) and not factorial.measure.selection.arm:
         yield from outcome_rows(experiment)
     if experiment.facts.study.kind == "ceasefire" and not experiment.same_days:
         yield from ukraine_alone_rows(factorial)

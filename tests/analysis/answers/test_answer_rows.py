@@ -42,6 +42,17 @@ def test_the_rows_are_the_same_whatever_the_results(design):
     studies = [with_random_outcomes(design, seed) for seed in range(4)]
     assert len({row_names(results) for results in studies}) == 1
     assert len({row_names(results.about("major_attacks")) for results in studies}) == 1
+    assert len({row_names(results.about("major_attacks", "Ukraine alone")) for results in studies}) == 1
+
+
+def test_a_threshold_has_the_same_rows_whether_or_not_it_is_found():
+    design = DESIGNS["a scale around the plan"] | {"target": {"survival": 0.7}}
+    studies = [
+        with_outcomes(design, lambda case, gain=gain: (0.5 + gain * case["reliability"], 2, 0.05), runs=100)
+        for gain in (0, 0.45)
+    ]
+    assert [results.summary()["status"].item() == "reached" for results in studies] == [False, True]
+    assert len({row_names(results) for results in studies}) == 1
 
 
 def test_each_change_is_listed_once_from_the_plan_as_reported_and_once_from_the_reference_row():
