@@ -664,7 +664,7 @@ def small_sweep(results, stored):
     study = load_study(source)
     assert study.runs == results.runs_of(stored)
     if study.sample:
-        smaller = {"sample": study.sample.model_copy(update={"size": 4}), "days": 180.0}
+        smaller = {"sample": study.sample.model_copy(update={"size": 8}), "days": 365.0}
     else:
         settings = {"talks.on_the_table": "line army", "talks.hypotheses": 8, "worth.runs": 8}
         smaller = {"settings": study.settings | settings}
