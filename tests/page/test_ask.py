@@ -234,7 +234,8 @@ def test_a_chance_of_bad_faith_withholds_the_same_intervals_as_in_the_library(
     results = runpy.run_path("question.py")["results"]
     served, full = (pd.read_csv(io.StringIO(text)) for text in (shown["csv"], csv_text(results.tidy())))
     pd.testing.assert_frame_equal(served, full)
-    assert served.query("quantity == @quantity")["p05"].isna().all() == is_withheld
+    [low_end] = served.query("quantity == @quantity and case == 'after'")["p05"]
+    assert pd.isna(low_end) == is_withheld
 
 
 @pytest.mark.slow
