@@ -229,7 +229,8 @@ def test_a_chance_of_bad_faith_withholds_the_same_intervals_as_in_the_library(
 ):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(ask_more, "RUNS", 80)  # the fewest that give a 90% interval
-    shown = answered({"settings": {"bad_faith": chance}, "quantity": quantity})
+    period = MONTH if chance == 1 else {}  # in certain bad faith, no cease-fire lasts a year
+    shown = answered({"settings": period | {"bad_faith": chance}, "quantity": quantity})
     (tmp_path / "question.py").write_text(shown["code"], "utf-8")
     results = runpy.run_path("question.py")["results"]
     served, full = (pd.read_csv(io.StringIO(text)) for text in (shown["csv"], csv_text(results.tidy())))

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import tomllib
 import warnings
 from typing import Any
@@ -221,12 +220,10 @@ def test_a_study_can_be_crossed_with_the_posterior_from_the_command_line(tmp_pat
     short = {"scenario.days": 60.0}
     sweep_command("us-backing", posterior=6, runs=4, out=out, workers=1, settings=short, everything=True)
     said = capsys.readouterr().out
-    paragraph = " ".join(said.split("\n\n")[1].split())
-    assert re.match(r"In the model, neither .* nor .* makes a clear difference", paragraph.split(". ")[0])
-    assert (
-        "Too few runs for an interval over calibrated parameter sets (24 runs, seed 1); it takes 20 sets"
-        in " ".join(said.split())
-    )
+    result = " ".join(said.split("\n\n")[1].split())
+    assert result.count("Changing") == result.count("makes no clear difference") == 3
+    assert "too few runs to judge" in result and "90% range" not in said.partition("\nSource")[0]
+    assert "(24 runs, seed 1)" in " ".join(said.split())
     assert "OVER ALL DRAWS, WHICH COUNT AS CLUSTERS" in said
     tables = SampledResults(out).tables()
     effect, over = tables["effect"], tables["over-sample"]

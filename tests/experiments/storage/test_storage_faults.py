@@ -608,4 +608,4 @@ def test_the_command_stops_by_precision_and_says_so(tmp_path):
     assert "At the limit of 804 pairs 1 row is still wider or without an interval" in text
     sizes = load(tmp_path / "out", ["arm", "point"]).groupby(["arm", "point"], observed=True).size()
     assert sizes.min() == 800 and sizes.max() == 804, "the wider row goes on, and the other stops"
-    assert "(800 to 804 runs, seed 14)" in " ".join(text.split())
+    assert "(800 to 804 runs at fixed parameters, seed 14)" in " ".join(text.split())
