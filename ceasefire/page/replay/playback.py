@@ -11,7 +11,6 @@ from typing import Any
 from analysis.one_run.account import (
     UNITED_STATES,
     VERBS,
-    at,
     cause_of_ending,
     self_defence,
     strength,
@@ -30,6 +29,7 @@ from analysis.one_run.history import (
     Violation,
 )
 from analysis.wording.phrases import capital
+from analysis.wording.places import at
 from ceasefire.page.replay.rows import breach_rows
 from environment.engine.compiled_scenario import World
 from environment.narration.responses import BLOCKED, UKRAINE, Call, Event
