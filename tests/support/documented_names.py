@@ -19,7 +19,13 @@ from tests.support.markdown import text
 
 BLOCK = re.compile(r"^```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 OPTION = re.compile(r"(?<![\w-])--[a-z][\w-]*")
-NEEDS_EXTRA = ("ceasefire.page.mesa", "ceasefire.game.env", "ceasefire.game.SeatEnv", "ceasefire.game.spaces")
+NEEDS_EXTRA = (
+    "ceasefire.page.mesa",
+    "ceasefire.page.dashboard",
+    "ceasefire.game.env",
+    "ceasefire.game.SeatEnv",
+    "ceasefire.game.spaces",
+)
 OTHER_OPTIONS = {"--extra", "--no-check-version", "--no-dashboard", "--nthreads", "--nworkers"}
 """The options of uv, Solara and Dask that the pages mention without their programs."""
 RESULTS = ("Results", "ChangeResults", "SampledResults", "TalksResults")
