@@ -193,6 +193,7 @@ def test_resuming_adds_a_value_and_a_baseline_and_keeps_edited_files(folder):
     printed(*words.split(), "--resume", "--out", str(folder))
     assert [(folder / "quarantine" / name).read_text("utf-8") for name in edited] == ["my notes"] * 3
     table = pd.read_csv(folder / "answer.csv")
+    table = table[table["quantity"].str.contains("major attacks")]
     differences = table.query("compared_with == 'Ukraine alone'").set_index("reliability")["estimate"]
     levels = table[table["compared_with"].isna()].set_index("framework")["estimate"]
     assert differences.index.tolist() == [0.2, 0.5, 0.8] and "monitoring only" in levels
