@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import platform
 import re
+import shutil
 import weakref
 
 import numba
@@ -12,7 +13,8 @@ import pytest
 
 from agents.reasoning import ladder
 from environment import loop
-from environment.engine.compiler import inner
+from environment.engine.compiler import inner, kernel
+from environment.engine.compiler.code_cache import MARK, VARIABLE
 from environment.engine.compiler.inner import patch_inner_compiler
 from environment.engine.compiler.kernel import compiled
 from environment.engine.compiler.numba_patches import LOOP, patch_numba
@@ -217,6 +219,10 @@ assert numba.njit(lambda x: numpy.median(x))(numpy.arange(3.0)) == 1
 
 
 @pytest.mark.long
-def test_loading_the_cached_model_leaves_the_compiler_for_later():
+def test_loading_the_cached_model_leaves_the_compiler_for_later(tmp_path):
+    """The rules are compiled into a new cache, since earlier tests may have compiled what `compile` leaves out."""
     warm(quiet=True)
-    python("-c", LOADS)
+    loop = kernel.loop_store().folder
+    shutil.copytree(loop, tmp_path / "loop" / loop.name, ignore=shutil.ignore_patterns(MARK))
+    python("-m", "ceasefire", "compile", **{VARIABLE: str(tmp_path)})
+    python("-c", LOADS, **{VARIABLE: str(tmp_path)})

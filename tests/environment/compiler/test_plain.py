@@ -77,6 +77,7 @@ COVERING = (
     1368,
     3640,
     5551,  # a reputation that an announcement revises
+    FIRST_OF_14 + 212,  # Ukraine acts beside its partners at one tier
     FIRST_OF_14 + 292,  # a foreseen US signature, and doubt about a breach
     FIRST_OF_14 + 556,
 )
