@@ -28,7 +28,7 @@ from ceasefire.api.errors import names_arguments
 from environment.errors import BadInput, nearest
 from environment.frameworks.names import PLAN
 from environment.log import Row, record
-from environment.narration.sentences import story
+from environment.narration.sentences import main_events
 from environment.outcomes import Outcome
 from environment.support.plain_values import plain_arguments, whole_number
 from experiments.engines import custom_parties, refuse_custom
@@ -119,7 +119,8 @@ class Run(Result):
     def text(self) -> str:
         """The events in plain English, followed by the outcomes."""
         notes = scenario_caveats(self.scenario)
-        return "\n".join([*story(self.rows, False), "", outcome_lines(self.outcomes), *notes])
+        lines = [line for _, line in main_events(self.rows, self.scenario.world)]
+        return "\n".join([*lines, "", outcome_lines(self.outcomes), *notes])
 
     @cached_property
     def history(self) -> CeasefireHistory:

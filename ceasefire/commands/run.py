@@ -16,7 +16,7 @@ from ceasefire.commands.options import offered
 from ceasefire.commands.output import print_result
 from environment.frameworks.framework import short_title
 from environment.log import write
-from environment.narration.sentences import story
+from environment.narration.sentences import every_event, main_events
 from environment.outcomes import Outcome
 from environment.support.formatting import aligned, for_terminal
 from experiments.designs.design import OBSERVE_ONLY
@@ -79,7 +79,7 @@ def run_command(
         f"{short_title(resolved.framework)}, scenario {resolved.name}, seed {seed}, replication {replication}"
     )
     print(heading, *scenario_caveats(resolved), "", sep="\n")
-    for line in story(rows, everything):
+    for _, line in every_event(rows) if everything else main_events(rows, resolved.world):
         print(line)
     print("\n" + headline_lines(resolved, arms, chances) + "\n")
     print(outcome_lines(outcomes))

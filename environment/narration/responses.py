@@ -67,7 +67,7 @@ def terms_of(world: World, side: int, k: int) -> Terms:
     )
 
 
-@dataclass
+@dataclass(eq=False)
 class Call:
     """One call of a tier, with its result. A state that has responded to an earlier call keeps its choice.
 

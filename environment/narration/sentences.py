@@ -4,9 +4,13 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
+from itertools import groupby
+from operator import itemgetter
 
+from environment.engine.compiled_scenario import World
 from environment.log import Row, record
 from environment.narration.choice_words import CHOICES, reason_phrases
+from environment.narration.responses import BLOCKED, DECLINE, FORCE, STATUSES, SUPPORT, Call, Responses
 from environment.parameters import level_names
 from environment.support.formatting import format_points, who
 from environment.talks.sentences import (
@@ -251,67 +255,59 @@ def _line(event: EventRecord, text: str) -> str:
     return f"day {int(event['t'] // 24):>3}  {event['t']:>8.1f} h  {clock}{text}{clause}"
 
 
-def sentence(row: Row) -> str:
-    """Describe one row of the event log in a line of text."""
-    event = record(row)
-    return _line(event, DESCRIPTIONS[event["event"]](event))
-
-
 QUIET = {"background", "strategic_review", "opportunity", "recorded", "response_arrived", "front_moves"}
 """Events that the description leaves out by default; the log contains them."""
+WILLING = {
+    FORCE: "sending combat forces",
+    SUPPORT: "supporting without combat",
+    BLOCKED: "willing, but too few for the quorum",
+}
 
 
-def _roll_call(calls: list[EventRecord]) -> str:
+def _roll_call(answers: list[EventRecord], call: Call) -> str:
     """Summarise the states' decisions at one tier in a line, with the most frequent reasons for declining."""
-    chosen = [e for e in calls if e["event"] == "option_chosen"]
-    if len(chosen) <= 1:
-        return _line(calls[0], _chosen(chosen[0]) if chosen else _decided(calls[0]))
-    parts = []
-    for option, verb in (("force", "sending combat forces"), ("support", "supporting without combat")):
-        if names := [who(e["actor"]) for e in chosen if e["option"] == option]:
-            parts.append(f"{verb}: {', '.join(names)}")
-    declined = [e for e in chosen if e["option"] == "decline"]
+    chosen = [e for e in answers if e["event"] == "option_chosen"]
+    states = {
+        status: [who(e["actor"]) for e in chosen if call.statuses[e["actor"]] == status]
+        for status in STATUSES
+    }
+    if len(chosen) <= 1 and not states[BLOCKED]:
+        return _line(answers[0], _chosen(chosen[0]) if chosen else _decided(answers[0]))
+    parts = [
+        f"{len(states[FORCE] + states[SUPPORT])} of {len(chosen)} partners respond at tier {answers[0]['tier']}"
+    ]
+    parts += [f"{words}: {', '.join(states[status])}" for status, words in WILLING.items() if states[status]]
+    declined = [e for e in chosen if e["option"] == DECLINE]
     if common := Counter(reason for e in declined for reason in reason_phrases(e)).most_common(2):
         parts.append("main reasons for declining: " + ", ".join(f'"{reason}" ({n})' for reason, n in common))
-    count = f"{len(chosen) - len(declined)} of {len(chosen)} partners respond at tier {calls[0]['tier']}"
-    return _line(calls[0], "; ".join([count, *parts]))
+    return _line(answers[0], "; ".join(parts))
 
 
-def story(rows: Iterable[Row], everything: bool = False) -> Iterator[str]:
-    """Yield one line of text per event in a log. See `describe_events` for the parameters."""
-    return (line for _, line in describe_events(rows, everything))
-
-
-def describe_events(rows: Iterable[Row], everything: bool = False) -> Iterator[tuple[EventRecord, str]]:
-    """Yield each event of a log as a dictionary, together with its line of text.
-
-    Parameters
-    ----------
-    rows
-        The log.
-    everything
-        Whether to include every event: each state's decision and arrival, daily counts, declined opportunities.
-    """
-    calls: list[EventRecord] = []
+def every_event(rows: Iterable[Row]) -> Iterator[tuple[EventRecord, str]]:
+    """Yield each event of a log as a dictionary, together with its line of text."""
     retelling = Retelling()
     began = 0.0  # hour at which the current cease-fire took effect; later than 0 after talks
-    for row in rows:
-        event = record(row)
+    for event in map(record, rows):
         if event["event"] == "ceasefire_begins":
             began = event["t"]
         if "round" in event and event["event"] != "agreement":
             event = retelling.changed(event)
-        is_answer = not everything and event["event"] in ("response_decided", "option_chosen")
-        if calls and not (is_answer and _same_call(calls[0], event)):
-            yield calls[0], _roll_call(calls)
-            calls = []
-        if is_answer:
-            calls.append(event)
-        elif everything or event["event"] not in QUIET or event.get("abrogates") == "yes":
-            yield event, _line(event, DESCRIPTIONS[event["event"]](event | {"began": began}))
-    if calls:
-        yield calls[0], _roll_call(calls)
+        yield event, _line(event, DESCRIPTIONS[event["event"]](event | {"began": began}))
 
 
-def _same_call(one: EventRecord, other: EventRecord) -> bool:
-    return all(one[key] == other[key] for key in ("t", "case", "tier"))
+def main_events(rows: Iterable[Row], world: World) -> Iterator[tuple[EventRecord, str]]:
+    """Yield the events of one cease-fire like `every_event`, but none that is `QUIET`, and one line for each call."""
+    responses = Responses((), world)
+    read = []  # all of the log comes first, because a later event can show that a quorum was met
+    for event, line in every_event(rows):
+        response = responses.add(event)
+        is_answer = event["event"] in ("response_decided", "option_chosen")
+        read.append((event, line, response.calls[-1] if response and is_answer else None))
+    for call, group in groupby(read, key=itemgetter(2)):
+        lines = [(event, line) for event, line, _ in group]
+        if call:
+            yield lines[0][0], _roll_call([event for event, _ in lines], call)
+        else:
+            yield from (
+                (e, line) for e, line in lines if e["event"] not in QUIET or e.get("abrogates") == "yes"
+            )

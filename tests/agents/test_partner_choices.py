@@ -8,7 +8,7 @@ from agents.coalition import State
 from environment import parameters
 from environment.data import tables
 from environment.log import Event, record
-from environment.narration.sentences import story
+from environment.narration.sentences import main_events
 from environment.parties import Call
 from experiments import compiled
 from experiments.settings.scenario import resolve
@@ -103,8 +103,28 @@ def test_outcomes_count_the_logged_choices():
 def test_the_story_names_who_uses_force_and_why_others_decline():
     settings = {"reliability": 0.5, "us__initial_stance": "disengaged", "us__returns_per_year": 0.0}
     run = play(begins(0), ceases(60), cohesion__in_step=0.0, **settings)
-    line = next(line for line in story(run.rows) if "partners respond at tier 2" in line)
+    line = next(
+        line for _, line in main_events(run.rows, run.model.world) if "partners respond at tier 2" in line
+    )
     assert "sending combat forces: " in line and "the United States gives little backing" in line
+
+
+@pytest.mark.slow
+def test_the_story_counts_as_responding_only_those_whom_no_quorum_blocks():
+    scenario = resolve("collective-defence", settings={"violator": "strongly"})
+    kinds = Counter()
+    for replication in range(40):
+        rows, _ = compiled.run(scenario, 1, replication)
+        events = [record(row) for row in rows if row.event == Event.RESPONSE_ARRIVED]
+        arrived = {event["case"] for event in events if event["tier"] == 2}
+        repeated = {row.case for row in rows if row.event == Event.TIER_CALLED_AGAIN}
+        for event, line in main_events(rows, scenario.world):
+            if "partners respond" in line and event["case"] and event["case"] not in repeated:
+                is_blocked = "too few for the quorum" in line
+                assert not is_blocked or "] 0 of " in line
+                kinds[is_blocked, event["case"] in arrived] += 1
+    assert kinds[True, True] == 0 and kinds[True, False] > 5
+    assert kinds[False, True] > kinds[False, False]  # a case or the cease-fire can end before any arrival
 
 
 @pytest.mark.slow

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from environment.log import Event
-from environment.narration.sentences import sentence
+from environment.narration.sentences import every_event
 from environment.parties import Outlook
 from experiments.compose import compose
 from experiments.settings.scenario import resolve
@@ -29,13 +29,15 @@ def test_a_renunciation_hits_the_deployed_part_of_the_force():
     assert hit.outcomes["utility_russia"] == pytest.approx(spared.outcomes["utility_russia"] - 3.0 * 0.5)
     assert hit.outcomes["war_risk"] == pytest.approx(0.04) and spared.outcomes["war_risk"] == 0
     assert not spared.find(Event.TRIPWIRE_HIT)
-    assert "50% deployed, exchanges fire with Russian forces (risk of direct war 0.040)" in sentence(row)
+    [(_, line)] = every_event([row])
+    assert "50% deployed, exchanges fire with Russian forces (risk of direct war 0.040)" in line
 
 
 def test_the_exchange_can_become_a_direct_war():
     run = simulate("forward-tripwire", RENOUNCED_ON_DAY_30 | {"war.per_exchange": 1.0})
     assert run.outcomes["war_after"] and run.outcomes["ending"] == "abrogation"
-    assert "and it becomes direct war" in sentence(*run.find(Event.TRIPWIRE_HIT))
+    [(_, line)] = every_event(run.find(Event.TRIPWIRE_HIT))
+    assert "and it becomes direct war" in line
 
 
 def test_a_force_behind_the_line_is_not_hit():

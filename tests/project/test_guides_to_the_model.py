@@ -8,7 +8,7 @@ import pytest
 
 import ceasefire
 from docs._site.quotes import QUOTE
-from environment.narration.sentences import describe_events
+from environment.narration.sentences import main_events
 from tests.support.markdown import fences, text
 
 PAGE = text("docs/explanation/one-breach.md")
@@ -18,7 +18,8 @@ DAY = int(re.search(r"on day (\d+)", PAGE)[1])
 
 def story() -> list[tuple[float, str]]:
     """Return the hour and the log line of each event in the breach's sector, from its start."""
-    events = describe_events(ceasefire.run(seed=SEED).rows)
+    run = ceasefire.run(seed=SEED)
+    events = main_events(run.rows, run.scenario.world)
     return [
         (each["t"], line) for each, line in events if each["sector"] == "Pokrovsk" and each["t"] > 24 * DAY
     ]

@@ -11,7 +11,7 @@ from agents.talks.delegations import USMediator
 from agents.talks.negotiators import STRATEGIES
 from agents.talks.preference_beliefs import AcceptanceModel, Prior
 from environment.log import Event, record, usa
-from environment.narration.sentences import story
+from environment.narration.sentences import every_event
 from environment.rules import draws
 from environment.rules.draws import DAY, HOUR, exponential
 from environment.talks.front import WEEK, Front
@@ -97,7 +97,7 @@ def test_talks_end_at_the_earliest_limit_and_exhaustion_wins_ties(deadline, hori
     settings = talks_keys(deadline_days=deadline - 50.0)
     model = played(PIE, settings, start=50 * DAY, horizon=horizon * DAY, exhaustion=exhaustion * DAY)
     assert model.outcome == outcome and model.booked == model.now == 80 * DAY
-    (end,), (said,) = rows_of(model, Event.TALKS_END), story(rows_of(model, Event.TALKS_END))
+    (end,), ((_, said),) = rows_of(model, Event.TALKS_END), every_event(rows_of(model, Event.TALKS_END))
     assert (
         (record(end)["outcome"] == "exhaustion") == ("ended in exhaustion" in said) == (outcome == EXHAUSTION)
     )

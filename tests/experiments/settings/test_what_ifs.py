@@ -19,7 +19,7 @@ from environment import log
 from environment.data import tables
 from environment.errors import BadInput
 from environment.model import CeasefireModel
-from environment.narration.sentences import story
+from environment.narration.sentences import every_event
 from environment.parameters import RULES_OF_14, schema
 from environment.parties import COMING, Situation
 from experiments import compiled
@@ -234,7 +234,9 @@ def test_r39_a_hidden_change_alters_the_states_but_not_what_is_expected():
     hidden, usual = quiet_model(CHANGES["reliability"][0] | {"schedule.a.public": False}), quiet_model({})
     assert expectations(hidden, DAY) == expectations(usual, DAY)
     assert hidden.parties.responders[0].reliability[1] == 0.15
-    assert "changes to 15%, unknown to Russia and Ukraine" in "\n".join(story(hidden.log))
+    assert "changes to 15%, unknown to Russia and Ukraine" in "\n".join(
+        line for _, line in every_event(hidden.log)
+    )
 
 
 def test_r39_several_changes_add_up_in_the_order_of_their_days():
