@@ -175,6 +175,8 @@ def test_every_event_handler_runs_in_a_test_with_hand_written_expectations(proto
         "0",
         "-p",
         "no:cacheprovider",
+        "-m",
+        "not long",  # some of them are slow, which the default leaves out
         *EXPECTED,
         "-k",
         f"{protocol} or lapse or stance or complying or bluff or on_their_way or deployed_part",
