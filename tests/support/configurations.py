@@ -25,7 +25,7 @@ from environment.parameters import Spec, schema
 from experiments.settings import scenario as scenarios
 from experiments.settings.headcounts import is_abridged, round_drawn
 from experiments.settings.scenario import OF_REPUTATION, Scenario, resolve
-from experiments.versioning.earlier_versions import later_parameters
+from experiments.versioning.earlier_versions import earlier_version, later_parameters
 from tests.support.dice import Dice
 from tests.support.drawn_frameworks import Clauses, bounds, changed, generated, patches, shipped_values, text
 
@@ -228,6 +228,19 @@ def configuration(number: int) -> Configuration:
     return Configuration(number, *group[:5], seed, replication, group.profiles)
 
 
+@cache
+def _specs_of_13() -> dict[str, Spec]:
+    version = earlier_version(13)
+    defaults = version.instead_of({key: spec.value for key, spec in schema().items()})
+    ranges = {key: {"low": low, "high": high} for key, (low, high) in version.ranges.items()}
+    return {key: replace(spec, value=defaults[key], **ranges.get(key, {})) for key, spec in schema().items()}
+
+
+def _specs(index: int) -> Mapping[str, Spec]:
+    """Return the parameters with the defaults and ranges of a scenario's model version, so that its draws stay."""
+    return schema() if index >= FIRST_OF_14 // MEMBERS else _specs_of_13()
+
+
 @lru_cache(maxsize=4)
 def _group(index: int) -> _Group:
     dice = Dice(GROUPS, index)
@@ -237,7 +250,7 @@ def _group(index: int) -> _Group:
     for name in profiles:
         settings |= {key: dice.pick(values) for key, values in PROFILES[name][1].items()}
     held = {k for k in settings if dice.chance(0.75)}
-    for key, spec in schema().items():
+    for key, spec in _specs(index).items():
         if (
             key not in held
             and key != "scenario.days"
@@ -257,10 +270,10 @@ def _group(index: int) -> _Group:
         settings |= later | (FLEETING if FLEETING.items() <= settings.items() else {})
     if index >= FIRST_WITH_LATER and index % 4 == 3:
         own = Dice(SETS, index)
-        settings |= {key: _later_setting(own, key) for key in OF_SETS}
+        settings |= {key: _later_setting(own, key, index) for key in OF_SETS}
     if index >= FIRST_WITH_LATER and index % 4 == 1:
         own = Dice(OPTIONS, index)
-        settings |= {key: _later_setting(own, key) for key in SWITCHED_OFF}
+        settings |= {key: _later_setting(own, key, index) for key in SWITCHED_OFF}
         settings |= _provoked_switch(index) | (FLEETING if FLEETING.items() <= settings.items() else {})
     if index >= FIRST_WITH_LATER and index % 4 == 2:
         later = _with_forecasts(index, shipped_values(framework) if clauses is None else clauses)
@@ -282,14 +295,14 @@ def _policy(index: int) -> dict[str, Any]:
     if index % 5 != 3:
         return {}
     dice = Dice(POLICIES, index)
-    specs = (spec for key, spec in schema().items() if key.startswith(OF_POLICY) and key not in LATER)
+    specs = (spec for key, spec in _specs(index).items() if key.startswith(OF_POLICY) and key not in LATER)
     return {spec.key: _setting(dice, spec) for spec in specs if dice.chance(0.7)}
 
 
 def _reputation(index: int) -> dict[str, Any]:
     """Return a believed reliability, a spillover or both, for most scenarios."""
     dice = Dice(REPUTATIONS, index)
-    return {key: _later_setting(dice, key) for key in OF_REPUTATION if dice.chance(0.8)}
+    return {key: _later_setting(dice, key, index) for key in OF_REPUTATION if dice.chance(0.8)}
 
 
 def _of_version_14(index: int, days: float, others: Mapping[str, Any]) -> dict[str, Any]:
@@ -297,16 +310,16 @@ def _of_version_14(index: int, days: float, others: Mapping[str, Any]) -> dict[s
     dice = Dice(FOURTEEN, index)
     found: dict[str, Any] = {"model_version": 14}
     if dice.chance(0.4):
-        found |= {key: _later_setting(dice, key) for key in CARRIED_REPUTATION}
+        found |= {key: _later_setting(dice, key, index) for key in CARRIED_REPUTATION}
     if dice.chance(0.4) and others.get("state.USA.takes_part", 1):
         found["us_signature_day"] = dice.whole(1, 2 * min(int(days), 400))
         found["state.USA.reliability"] = dice.pick([0.3, 0.9, 1.0])
     return found
 
 
-def _later_setting(dice: Dice, key: str) -> Any:
+def _later_setting(dice: Dice, key: str, index: int) -> Any:
     """Return any allowed value of a later parameter, whatever its plausible range."""
-    value = _setting(dice, replace(schema()[key], low=None))
+    value = _setting(dice, replace(_specs(index)[key], low=None))
     return round_drawn(key, value) if is_abridged(key, value) else value
 
 
@@ -317,7 +330,7 @@ def _provoked_switch(index: int) -> dict[str, Any]:
         return {}
     switch = dice.pick(list(FOR_SWITCH))
     provoking = {key: dice.pick(values) for key, values in FOR_SWITCH[switch].items()}
-    is_on_by_default = schema()[switch].value == 1
+    is_on_by_default = _specs(index)[switch].value == 1
     return {switch: dice.pick([0, 1]) if is_on_by_default else 1} | provoking
 
 
@@ -333,7 +346,9 @@ def _later_rules(index: int, clauses: Mapping[str, Any]) -> dict[str, Any]:
     """Return settings of the later rules, lowest levels for some tiers, and often a promise that is broken."""
     dice = Dice(LATER_RULES, index)
     found = {
-        key: _later_setting(dice, key) for key in LATER if key not in (*OF_SETS, *SWITCHED_OFF, *OF_OWN_DICE)
+        key: _later_setting(dice, key, index)
+        for key in LATER
+        if key not in (*OF_SETS, *SWITCHED_OFF, *OF_OWN_DICE)
     }
     for tier in frameworks.TIER_KEYS:
         if f"{tier}.trigger" in clauses and dice.chance(0.8 if tier == "tier_4" else 0.5):
