@@ -7,6 +7,7 @@ import os
 import pytest
 
 from environment.log import Event, Row
+from environment.outcome_names import without_derived
 from experiments.compose import compose
 from tests.support import agreement, faults
 from tests.support.agreement import (
@@ -90,7 +91,7 @@ def test_batched_runs_equal_single_runs():
         scenario, first = scenario_of(given), min(given.replication, 2**32 - 2)
         columns = engine.simulate_many(scenario, given.seed, range(first, first + 2))
         for place in (0, 1):
-            outcomes = compose(scenario, given.seed, first + place, keep_log=False).run()
+            outcomes = without_derived(compose(scenario, given.seed, first + place, keep_log=False).run())
             assert {name: column[place] for name, column in columns.items()} == outcomes, number
 
 
