@@ -45,6 +45,10 @@ SECOND_CALLS = Excuse(
     {"response.asks_again": 0},  # the forces of both calls then count for the second
 )
 CHANGING_WILL = Excuse("Political will follows a weekly mean-reverting process", {"cohesion.will_spread": 0})
+INTERPOLATED_DUE = Excuse(
+    "Asking Ukraine beside the partners shifts this interpolation",
+    {"response.doubt": 0, "response.severity": 0},
+)
 EXCUSES = (
     SOLIDARITY,
     RESTRAINT,
@@ -56,6 +60,7 @@ EXCUSES = (
     PLANNED_DECISIONS,
     SECOND_CALLS,
     CHANGING_WILL,
+    INTERPOLATED_DUE,
 )
 
 EMPTY = "support_suspension"

@@ -107,8 +107,9 @@ def gain_on_day_45(settings):
 
 
 def test_r37_a_coming_us_signature_tempts_russia_more_than_none_and_most_if_it_is_near(designs):
+    """The war is worth so much that the other partners alone cannot make it worthless."""
     for each in designs:
-        settings = each.asking(each.states) | {"us.initial_stance": "committed"}
+        settings = each.asking(each.states) | {"us.initial_stance": "committed", "abrogation.war_value": 150}
         near, far = (gain_on_day_45(settings | {"us_signature_day": day}) for day in (60, 300))
         assert near > far > gain_on_day_45(settings | {"reliability.usa": 0}), each.number
 

@@ -70,7 +70,11 @@ def test_a_better_reputation_never_tempts_russia_more(designs):
     for each in designs:
         steps = [temptations(each.settings | {"carried.due": 4, "carried.came": came}) for came in (0, 4, 12)]
         assert np.diff(steps, axis=0).max() <= TOLERANCE, each.number
-        assert steps[-1].sum() < steps[0].sum(), each.number
+        without_partners = temptations(each.settings | {"reliability": 0})
+        partners_deter = (
+            temptations(each.settings).sum() < without_partners.sum()
+        )  # not under a disengaged lead
+        assert (steps[-1].sum() < steps[0].sum()) == partners_deter, each.number
 
 
 def test_a_ruined_reputation_leaves_nothing_to_fear_of_a_war_or_of_a_us_signature(designs):

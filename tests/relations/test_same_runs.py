@@ -20,6 +20,7 @@ from tests.relations.pairs import (
     EMPTY,
     EXCUSES,
     GROWTH,
+    INTERPOLATED_DUE,
     MEAN_OVER_TIERS,
     PLANNED_DECISIONS,
     SOLIDARITY,
@@ -140,7 +141,7 @@ SAME = {
     ),
     "an absent US that is asked equals one that is not": absent_us,
     "Ukraine delivers no measure of its partners": excused(
-        ukraine_among_partners, SOLIDARITY, STEPWISE_DEPLOYMENT
+        ukraine_among_partners, SOLIDARITY, STEPWISE_DEPLOYMENT, INTERPOLATED_DUE
     ),
     "partners do not deliver local action": with_measure("local_action"),
     "a tier that never opens equals no tier": excused(
@@ -165,7 +166,7 @@ SAME = {
         {"army": 600_000}, {"scale.halting.by_ukraine": 0.86}, {"army_exponent": 0}
     ),
     "army_exponent equals war_denial": both(
-        {"army_exponent": 1}, {"war_denial": 1 - 0.882353}, {"army": 1_000_000}
+        {"army_exponent": 1}, {"army_exponent": 0, "war_denial": 1 - 0.882353}, {"army": 1_000_000}
     ),
     "reliability 0 equals Ukraine alone": like_ukraine_alone({"reliability": 0} | OFF_LINE),
     "always declining equals reliability 0": excused(
