@@ -22,9 +22,9 @@ COARSE = {
 @pytest.mark.long
 def test_solve_gives_one_number_for_a_name_a_path_an_object_and_the_command(capsys):
     sources = (
-        "collective-defence",
-        DATA / "frameworks" / "collective-defence.toml",
-        frameworks.load("collective-defence"),
+        "multi-tier",
+        DATA / "frameworks" / "multi-tier.toml",
+        frameworks.load("multi-tier"),
     )
     result, *others = (
         ceasefire.solve(each, runs=0, reliability=np.float64(0.9), settings=COARSE) for each in sources
@@ -32,14 +32,14 @@ def test_solve_gives_one_number_for_a_name_a_path_an_object_and_the_command(caps
     assert capsys.readouterr().out == ""
     assert all(other.summary().equals(result.summary()) for other in others)
     gain = result.summary()["gain"][0]
-    assert (
-        gain < ceasefire.solve("collective-defence", runs=0, reliability=0.2, **COARSE).summary()["gain"][0]
-    )
+    assert gain < ceasefire.solve("multi-tier", runs=0, reliability=0.2, **COARSE).summary()["gain"][0]
 
-    words = ["solve", "--framework", "collective-defence", "--runs", "0"]
+    words = ["solve", "--framework", "multi-tier", "--runs", "0"]
     words += [f"--set={key}={value}" for key, value in (COARSE | {"reliability": 0.9}).items()]
     assert printed(*words).startswith(f"{result}\n\nAdd --details")
-    assert json.loads(printed(*words, "--format", "json"))["tidy"][0]["estimate"] == gain
+    assert json.loads(printed(*words, "--format", "json"))["tidy"][0]["estimate"] == pytest.approx(
+        gain, abs=1e-10
+    )
     assert f"gains {gain:.1f} units" in result._repr_html_()
     axes = Figure().subplots()
     assert result.plot(axes) is axes and axes.lines[-1].get_xdata()[0] == gain

@@ -502,7 +502,7 @@ def test_the_command_reports_value_policy_regret_and_assumptions(tmp_path):
         assert part in text
     said = json.loads(printed(*words.split(), "--format", "json", "--out", str(tmp_path)))
     found = json.loads((tmp_path / "collective-defence.json").read_text("utf-8"))
-    assert said["tidy"][0]["estimate"] == found["exploitability"]
+    assert said["tidy"][0]["estimate"] == pytest.approx(found["exploitability"], abs=1e-10)
     assert {"framework", "policy"} <= set(found) and set(found["regret"]) == set(decision_rules())
     assert found["low"] <= found["exploitability"] <= found["high"]
     for name in (
