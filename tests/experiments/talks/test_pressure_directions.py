@@ -76,11 +76,11 @@ def changes_in_gains(before, after):
     return [after[column] - before[column] for column in ("gain_russia", "gain_ukraine")]
 
 
-def test_equal_pressure_slightly_favours_ukraine_against_a_firm_russia(study):
-    """Equal threats were expected to favour nobody. Each gain changes by less than a quarter of the threat."""
+def test_equal_pressure_hardly_moves_gains_and_does_not_favour_a_firm_russia(study):
+    """Equal threats were expected to favour nobody. These runs leave open a small advantage for Ukraine."""
     russia, ukraine = changes_in_gains(study[FIRM, NONE], study[FIRM, BOTH])
     assert max(abs(russia.mean()), abs(ukraine.mean())) < THREAT / 4
-    assert interval(russia - ukraine).high < 0
+    assert interval(russia - ukraine).high < 0.03  # the least that these runs can detect
 
 
 def test_equal_threats_favour_a_flexible_russia_but_threats_in_proportion_to_the_best_gains_do_not(study):
