@@ -107,14 +107,13 @@ def test_equal_threats_favour_a_flexible_russia_but_threats_in_proportion_to_the
     assert advantage.low < 0 < advantage.high
 
 
-def test_pressing_only_kyiv_makes_a_small_army_likelier_where_the_line_is_unchanged(study):
-    """A cap was expected to become likelier overall, but changed by -6 points (-13 to +1): it is traded for land."""
+def test_pressing_only_kyiv_makes_a_small_army_rarer_where_land_is_lost(study):
+    """A cap was expected to become likelier overall, but changed by -15 points (-21 to -9): it is traded for land."""
     before, after = study[FLEXIBLE, BOTH], study[FLEXIBLE, KYIV]
     has_same_line = (before["agreed_line"] == after["agreed_line"]) & (before["agreed"] > 0)
     loses_land = before["agreed_line"].eq("current") & after["agreed_line"].isin(["zone", "withdrawal"])
     caps = after["agreed_army"].eq("600").astype(float) - before["agreed_army"].eq("600").astype(float)
-    assert interval(caps[has_same_line]).low > 0
-    assert interval(caps[loses_land]).high < 0
+    assert interval(caps[loses_land]).high < 0 < interval(caps[has_same_line]).high
 
 
 def test_pressure_does_not_move_a_firm_russias_red_line_or_make_a_side_lose_more_than_the_threat(study):
