@@ -84,7 +84,8 @@ def answers_on(key):
         with_outcomes({"frameworks": ["multi-tier"]}, lambda _, level=level: (level, 1, 0.05), runs=100)
         for level in (0.6, 0.9)
     )
-    return [sweep.answer(), ChangeResults(before, after.table, [{**fixed, key: values[-1]}]).answer()]
+    changed = values[0] if place_words(key, values[-1]) == "the usual" else values[-1]
+    return [sweep.answer(), ChangeResults(before, after.table, [{**fixed, key: changed}]).answer()]
 
 
 def words_of(answer):

@@ -119,7 +119,7 @@ def test_three_reports_compile_in_one_document_without_overflow(reported, tmp_pa
     lines = [
         r"\documentclass{article}\usepackage{booktabs, longtable}",
         r"\input{little/numbers}\input{other}{\def\CfPrefix{Again}\input{again}}\begin{document}",
-        r"\typeout{values \CfLittleRuns, \CfOtherEffectAtOne, \AgainLittleEffectAtOnePercent.}",
+        r"\typeout{values \CfLittleSimulated, \CfOtherEffectAtOne, \AgainLittleEffectAtOnePercent.}",
         *(rf"\input{{little/tables/{name}}}" for name in names),
         r"\clearpage{\def\CfPrefix{Again}\input{little/tables/effect}}",
         *(text + r"\clearpage" for text in others),
