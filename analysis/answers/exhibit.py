@@ -1,13 +1,14 @@
-"""The answer of an experiment: a title, labelled lines and one table, in a fixed order."""
+"""The answer of every result: a title, labelled lines and one table, in a fixed order."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Self
+from typing import TYPE_CHECKING, NamedTuple, Self
 
-from analysis.answers.answer import BaseAnswer, Part
 from analysis.wording.notes import ADVICE, CONCESSIONS, Note, Rank
+from analysis.wording.terminal import labelled_text, line_text, story_text
+from environment.support.formatting import aligned, filled
 
 if TYPE_CHECKING:
     from analysis.answers.number_rows import NumberRow
@@ -20,10 +21,18 @@ PARTS_OF_RANKS = {
 }
 """The field that takes a note of each rank. The other ranks belong to the method."""
 LISTS = ("results", "warnings", "also", "rests_on", "given", "caveats", "advice", "method")
+METHOD = "Definitions and method"
+
+
+class Part(NamedTuple):
+    """The `lines` of an exhibit under one `label`."""
+
+    label: str
+    lines: Sequence[str]
 
 
 @dataclass(frozen=True, kw_only=True)
-class Exhibit(BaseAnswer):
+class Exhibit:
     """An answer that can be boxed in a memo. Nothing is dropped or moved for want of room.
 
     Empty and repeated lines are left out, and so is a part without lines.
@@ -33,11 +42,11 @@ class Exhibit(BaseAnswer):
     question : str
         The title: the user's or the study's question, or else "QUANTITY, by SETTING".
     results : sequence of str
-        One to four lines from `analysis.answers.patterns`. The first is the title of the chart.
+        One to four lines. An experiment takes them from `analysis.answers.patterns`, and the first titles its chart.
     warnings : sequence of str
         Whatever can void the result.
     heads, rows : sequence
-        The table (`analysis.answers.exhibit_table`).
+        The table (`analysis.answers.exhibit_table`). A heading may contain a line break.
     also : sequence of str
         Other outcomes that clearly change, the worse first.
     rests_on : sequence of str
@@ -48,8 +57,16 @@ class Exhibit(BaseAnswer):
         What is specific to this answer. Their label is "Note".
     source : str
         What was simulated, the runs, and what the brackets omit.
-    advice, method, numbers, to_explain
-        As for `BaseAnswer`.
+    story : sequence of str
+        The lines of an account of one run, which follows the box. Indentation and empty lines give it structure.
+    advice : sequence of str
+        What the author could do next. It follows the box, and never enters a chart, a caption or a memo.
+    method : sequence of str
+        The definitions and the method, which only ``--all`` and ``answer.md`` have.
+    numbers : callable
+        Returns the rows of ``answer.csv``. Printing needs few of them, so they are estimated on demand.
+    to_explain : str
+        If outcomes move in opposite directions, the quantity with which ``why`` explains that.
     """
 
     question: str
@@ -62,11 +79,11 @@ class Exhibit(BaseAnswer):
     given: Sequence[str] = ()
     caveats: Sequence[str] = ()
     source: str = ""
+    story: Sequence[str] = ()
     advice: Sequence[str] = ()
     method: Sequence[str] = ()
     numbers: Callable[[], Iterable[NumberRow]] = field(default=tuple, compare=False, repr=False)
     to_explain: str = ""
-    story = ()
 
     def __post_init__(self) -> None:
         for name in LISTS:
@@ -80,8 +97,8 @@ class Exhibit(BaseAnswer):
         parts = [Part("Result", self.results), Part("Warning", self.warnings)]
         return [part for part in parts if part.lines]
 
-    def below(self, everything: bool = False) -> list[Part]:
-        """Return the parts from "Also" to "Source". They are the same with `everything`."""
+    def below(self) -> list[Part]:
+        """Return the parts from "Also" to "Source"."""
         parts = [
             Part("Also", self.also),
             Part("Rests on", self.rests_on),
@@ -90,6 +107,26 @@ class Exhibit(BaseAnswer):
             Part("Source", [self.source] if self.source else []),
         ]
         return [part for part in parts if part.lines]
+
+    @property
+    def tables(self) -> list[Sequence[Sequence[str]]]:
+        """The tables that have rows, each with its headings as its first row."""
+        return [[self.heads, *self.rows]] if self.rows else []
+
+    def text(self, everything: bool = False) -> str:
+        """Return the exhibit as plain text, followed by its story and advice and, with `everything`, its method."""
+        blocks = [
+            filled(self.question),
+            labelled_text(self.above()),
+            *(aligned(heads, rows) for heads, *rows in self.tables),
+            labelled_text(self.below()),
+            story_text(self.story),
+            "\n".join(map(line_text, self.advice)),
+        ]
+        if everything and self.method:
+            items = (filled(line, first="- ", rest="  ") for line in self.method)
+            blocks.append("\n".join([f"{METHOD}:", *items]))
+        return "\n\n".join(block for block in blocks if block)
 
     @property
     def paragraph(self) -> str:
@@ -114,6 +151,10 @@ class Exhibit(BaseAnswer):
         rests_on = f"Rests on: {' '.join(self.rests_on)}" if self.rests_on else ""
         given = f"Given: {'; '.join(self.given)}." if self.given else ""
         return [line for line in (*self.warnings, rests_on, given) if line]
+
+    def with_question(self, question: str) -> Self:
+        """Return the exhibit under another title."""
+        return replace(self, question=question)
 
     def with_notes(self, notes: Iterable[str]) -> Self:
         """Return the exhibit with further notes, each in the part for its rank. Plain text is a caveat.

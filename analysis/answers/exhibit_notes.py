@@ -24,8 +24,8 @@ from analysis.wording.setting_words import (
     exact_value_note,
     place_words,
     setting_label,
+    setup_lines,
     value_name,
-    without_folder,
 )
 from environment.support.formatting import counted, listed
 from experiments.designs.study import Study
@@ -85,14 +85,15 @@ def exhibit_of(
 
 def given_lines(experiment: Experiment) -> list[str]:
     """Return any period other than a year, the scenario and the user's settings, each as "label: value"."""
-    facts = experiment.facts
-    study = as_simulated(facts.study)
-    lines = []
     horizons = {cell.table.points[cell.point].days for cell in experiment.layout.cells.values()}
-    if len(horizons) == 1 and horizons != {YEAR}:
-        lines.append(f"period: {describe_horizon(horizons)}")
-    if study.scenario != "baseline":
-        lines.append(f"scenario: {without_folder(study.scenario).removesuffix('.toml')}")
+    period = [f"period: {describe_horizon(horizons)}"] if len(horizons) == 1 and horizons != {YEAR} else []
+    return [*period, *setting_lines(experiment.facts), *experiment.given]
+
+
+def setting_lines(facts: StudyNotes) -> list[str]:
+    """Return the scenario and the settings that all cases of a study share, each as "label: value"."""
+    study = as_simulated(facts.study)
+    lines = setup_lines({}, study.scenario)
     changed_keys = map(key_of, facts.changes[0]) if len(facts.changes) == 1 else ()
     stated_elsewhere = {DAYS, TALKS_DAYS, "framework", *changed_keys}
     for key, value in {**study.settings, **_unvaried_parameters(facts)}.items():
@@ -100,7 +101,7 @@ def given_lines(experiment: Experiment) -> list[str]:
             line = f"{facts.with_actors(setting_label(key))}: {value_name(key, value)}"
             place = place_words(key, value) if facts.compared({key: value}) and value else ""
             lines.append(f"{line} ({place})" if place else line)
-    return [*lines, *_sampled_lines(facts.sampled), *experiment.given]
+    return [*lines, *_sampled_lines(facts.sampled)]
 
 
 def _sampled_lines(study: Study | None) -> list[str]:

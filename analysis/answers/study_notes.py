@@ -133,9 +133,8 @@ class StudyNotes(StudyFacts):
         own_note = (self.study.answer.note if self.study.answer else None) or ""
         if is_explanation(self.study):  # its note has the command that repeats it
             own_note = Note(own_note, topic=ADVICE)
-        assumed = [_as_basis(note) for note in self.assumptions if note != NO_FORECAST]
         on_quantities = [note for key in quantities for note in self.notes_on_quantity(key)]
-        return ranked([own_note, *self.caveats, *self.limit_notes, *on_quantities, *assumed])
+        return ranked([own_note, *self.caveats, *self.limit_notes, *on_quantities, *self.assumed])
 
     @cached_property
     def caveats(self) -> list[str]:
@@ -217,6 +216,11 @@ class StudyNotes(StudyFacts):
             faith = GOOD_FAITH
         return [faith, NO_FORECAST]
 
+    @property
+    def assumed(self) -> list[Note]:
+        """The `assumptions` that stand under "Rests on"."""
+        return [as_basis(note) for note in self.assumptions if note != NO_FORECAST]
+
     def assumption_note(self) -> Note:
         """Return the `assumptions` as one note."""
         return Note(" ".join(note.brief for note in self.assumptions), Rank.STANDING)
@@ -250,7 +254,7 @@ class StudyNotes(StudyFacts):
         return chances
 
 
-def _as_basis(note: Note) -> Note:
+def as_basis(note: Note) -> Note:
     """Return a standing assumption in the form that follows the label "Rests on"."""
     if note == GOOD_FAITH:
         return Note(note, Rank.BASIS, brief="Russia signs in good faith.")

@@ -10,10 +10,10 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import numpy as np
 import pandas as pd
 
-from analysis.answers.answer import Answer
 from analysis.answers.caveats import scenario_assumptions
+from analysis.answers.exhibit import Exhibit
 from analysis.answers.reproduction import Reproduction
-from analysis.answers.study_notes import early_period_notes
+from analysis.answers.study_notes import as_basis, early_period_notes
 from analysis.answers.without_effect import scenario_notes, simulated_settings
 from analysis.charts.case_rows import Case
 from analysis.estimation.arms import BLOCK_COLUMN, YEAR, Arm
@@ -29,8 +29,7 @@ from analysis.wording.assumptions import assuming_briefly
 from analysis.wording.labels import describe_framework
 from analysis.wording.limits import scenario_caveats
 from analysis.wording.notes import GOOD_FAITH, NO_FORECAST, Note
-from analysis.wording.rests_on import labelled
-from analysis.wording.setting_words import describe_setup
+from analysis.wording.setting_words import describe_setup, setup_lines
 from environment.errors import CeasefireError
 from environment.support.formatting import BARE, between, counted, format_percent, format_points
 from experiments.uncertainty.parameter_sets import COLUMN
@@ -147,7 +146,7 @@ class OutlookResults(Result):
             )
         return odds
 
-    def answer(self) -> Answer:
+    def answer(self) -> Exhibit:
         """Return the odds in three sentences, a table with and without the news, and its notes."""
         heads = [
             "what is known",
@@ -156,14 +155,16 @@ class OutlookResults(Result):
         ]
         rows = [[case.label, _cell(case.estimate), *case.beside] for case in self._cases.values()]
         question = f"A cease-fire has lasted {self.news}. What are its odds now?"
-        return Answer(
+        intervals, matches = self._run_notes("Brackets")
+        return Exhibit(
             question=question,
-            sentences=self._sentences(),
+            results=self._sentences(),
             heads=heads,
             rows=rows,
-            notes=self._notes(),
-            settings=self._setup,
-        )
+            given=setup_lines(self._simulated_settings, self.scenario.name),
+            source=f"{matches.brief} {NO_FORECAST} {intervals.brief}",
+            method=[matches, intervals],
+        ).with_notes(map(as_basis, self._notes()))
 
     def summary(self) -> pd.DataFrame:
         """Return the numbers of the printed table.
@@ -221,7 +222,8 @@ class OutlookResults(Result):
         """
         from analysis.charts.case_chart import plot_cases
 
-        notes = [*assuming_briefly(self._setup), *self._notes("Bars")]
+        setup = describe_setup(self._simulated_settings, self.scenario.name)
+        notes = [*assuming_briefly(setup), *self._run_notes("Bars"), *self._notes(), NO_FORECAST]
         if self.news.major_attacks:
             notes = [SELECTED, *(note for note in notes if note != SURVIVED_ATTACK)]
         return plot_cases(
@@ -244,9 +246,8 @@ class OutlookResults(Result):
         return self._odds.get(MATCHING, self._odds[IN_FORCE])
 
     @property
-    def _setup(self) -> str:
-        settings = simulated_settings(self.scenario, {**self.scenario.ranges, **self.settings})
-        return describe_setup(settings, self.scenario.name)
+    def _simulated_settings(self) -> dict[str, Any]:
+        return simulated_settings(self.scenario, {**self.scenario.ranges, **self.settings})
 
     @property
     def _period(self) -> str:
@@ -343,7 +344,8 @@ class OutlookResults(Result):
             return False
         return self._odds_with_news.survival.value > self._odds[IN_FORCE].survival.value
 
-    def _notes(self, marks: str = "Brackets") -> list[str]:
+    def _run_notes(self, marks: str) -> list[Note]:
+        """Return what the `marks` of the intervals show, and how many runs match the news."""
         sets = "calibrated parameter sets"
         if self.scenario.ranges:
             sets += " and the given ranges"
@@ -352,19 +354,22 @@ class OutlookResults(Result):
         match_count = self._odds_with_news.survival.runs
         matches = f"{match_count:,} of {self.histories:,} simulated histories match (seed {self.seed})."
         intervals = f"{marks}: 90% intervals over {sets}"
-        good_faith_note = "" if self.scenario.values[UNMEANT] else GOOD_FAITH
         return [
             Note(f"{intervals}, weighted by how well they fit the news.", brief=f"{intervals}."),
             Note(f"{matches} Monte Carlo standard error of survival: up to {error} points.", brief=matches),
+        ]
+
+    def _notes(self) -> list[Note]:
+        notes = [
             f"No major attack is under way on day {self.news.day:,}.",
-            good_faith_note,
-            NO_FORECAST,
+            "" if self.scenario.values[UNMEANT] else GOOD_FAITH,
             *scenario_notes(self.scenario),
-            *labelled(scenario_assumptions(self.scenario)),
+            *scenario_assumptions(self.scenario),
             SURVIVED_ATTACK if self._is_improved_by_attack else "",
             *early_period_notes(self.days, self.scenario.values),
             *scenario_caveats(self.scenario),
         ]
+        return [Note.of(note) for note in notes if note]
 
 
 def _cell(estimate: Estimate, digits: int = 0) -> str:

@@ -10,9 +10,10 @@ from collections.abc import Iterable, Mapping, Sequence
 from copy import copy
 from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, Self
 
-from analysis.answers.answer import USUAL_LIMITS, BaseAnswer
+from analysis.answers.exhibit import Exhibit
 from analysis.charts.axes import RESIZABLE, ChartAxes, title_of
 from analysis.results.exports.notebook import notebook_html
+from analysis.wording.notes import USUAL_LIMITS
 from environment.support.formatting import significant
 from environment.support.plain_values import plain
 
@@ -65,12 +66,12 @@ class Result(ABC):
         """Return the numbers behind the answer, one for each case and quantity."""
 
     @abstractmethod
-    def answer(self) -> BaseAnswer:
+    def answer(self) -> Exhibit:
         """Return the short answer that the result prints.
 
         Returns
         -------
-        Exhibit or Answer
+        Exhibit
             The question, the result, one table and its notes.
         """
 
@@ -285,7 +286,7 @@ class Result(ABC):
         """Return what `to_dict` adds, by key, because neither the answer nor the tidy table can hold it."""
         return {}
 
-    def _memo_answer(self) -> BaseAnswer:
+    def _memo_answer(self) -> Exhibit:
         """Return the answer as a memo shows it, for readers who do not know the names of files and frameworks."""
         return self.answer()
 
@@ -315,11 +316,11 @@ class Result(ABC):
         object.__setattr__(result, "_own_title", checked_question(question))  # results may be frozen
         return result
 
-    def displayed(self) -> BaseAnswer:
+    def displayed(self) -> Exhibit:
         """Return what every output shows: the `answer` with the user's title, and any note on its model version."""
         return self._with_title_and_origin(self.answer())
 
-    def _with_title_and_origin(self, answer: BaseAnswer) -> BaseAnswer:
+    def _with_title_and_origin(self, answer: Exhibit) -> Exhibit:
         title = self._own_title or self._study_title or answer.question
         return answer.with_notes([self._origin_note]).with_question(title)
 

@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING
 import numpy as np
 import pandas as pd
 
-from analysis.answers.answer import Answer, story_text
+from analysis.answers.exhibit import Exhibit
+from analysis.answers.exhibit_notes import setting_lines
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.study_notes import StudyNotes
 from analysis.charts.axes import ChartAxes, axes_or_new
@@ -21,7 +22,8 @@ from analysis.one_run.explanation import explain_ending
 from analysis.one_run.history import CeasefireHistory, simulate_comparison, simulate_history
 from analysis.one_run.summary import ending_sentence, story_lines
 from analysis.results.result import EstimateRow, Result
-from analysis.wording.notes import Note
+from analysis.wording.notes import ADJUSTED, NO_FORECAST, Note
+from analysis.wording.terminal import story_text
 from environment.errors import BadInput, CeasefireError
 from environment.support.formatting import BARE, between, counted, format_percent, format_points
 from environment.support.spellings import CLASS_REFERENCE
@@ -149,7 +151,7 @@ class TypicalFailure(Result):
         """The event log with one row per event, as for `ceasefire.run`."""
         return pd.DataFrame(self._history.events)
 
-    def answer(self) -> Answer:
+    def answer(self) -> Exhibit:
         """Return how common this kind of failure is, and the story of the run."""
         wording = self._wording
         survival = wording.table.row(wording.table.survival, self._point).value
@@ -157,22 +159,17 @@ class TypicalFailure(Result):
             *self._commonest(),
             f"Of all cease-fires, {format_percent(survival)} last {wording.period}.",
         ]
-        notes = [
-            f"Brackets: 95% Monte Carlo intervals, from {counted(len(self._failures), 'failure')} in "
-            f"{counted(self._count, 'run')} {wording.basis_words}.",
-            "Survival is adjusted to reduce Monte Carlo error, so it can differ from the share of runs that lasted. "
-            + CAVEAT,
-            *wording.assumptions,
-        ]
-        return Answer(
-            "How does a cease-fire typically fail?",
-            sentences,
-            ["ending", "share of failures"],
-            [(name, _percent(each)) for name, each in self._shares.items()],
-            notes,
-            wording.settings,
-            self._story,
-        )
+        return Exhibit(
+            question="How does a cease-fire typically fail?",
+            results=sentences,
+            heads=["ending", "share of failures\n(95% interval)"],
+            rows=[(name, _percent(each)) for name, each in self._shares.items()],
+            given=setting_lines(wording),
+            caveats=[ADJUSTED, CAVEAT],
+            source=f"{counted(len(self._failures), 'failure')} in {counted(self._count, 'run')} "
+            f"{wording.basis_words}, seed {self.seed}. {NO_FORECAST} Brackets show only simulation noise.",
+            story=self._story,
+        ).with_notes(wording.assumed)
 
     def _commonest(self) -> list[str]:
         """Return the sentences on how common this kind of failure is, and when it comes."""

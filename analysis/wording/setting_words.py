@@ -85,6 +85,17 @@ def describe_setup(
     )
 
 
+def setup_lines(settings: Mapping[str, Any], scenario: str = "baseline") -> list[str]:
+    """Return a result's scenario and settings as the lines of "Given", without the horizon.
+
+    >>> setup_lines({"scenario.days": 30, "troops": 60000}, "minsk")
+    ['scenario: minsk', 'size of the Western land force: 60,000 troops']
+    """
+    lines = [] if scenario == "baseline" else [f"scenario: {without_folder(scenario).removesuffix('.toml')}"]
+    keys = (key for key in settings if key not in (DAYS, TALKS_DAYS))
+    return [*lines, *(f"{setting_label(key)}: {value_name(key, settings[key])}" for key in keys)]
+
+
 def describe_study(study: Study, reworded: Mapping[str, str] | None = None) -> Clauses:
     """Return a study's scenario and settings as clauses."""
     return describe_setup(study.settings, study.scenario, reworded)

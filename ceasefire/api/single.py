@@ -7,16 +7,16 @@ from dataclasses import dataclass, field
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from analysis.answers.answer import Answer, story_text
-from analysis.answers.without_effect import announce_unused_settings
+from analysis.answers.exhibit import Exhibit
+from analysis.answers.without_effect import announce_unused_settings, simulated_settings
 from analysis.charts.axes import ChartAxes, axes_or_new
 from analysis.one_run.explanation import Explanation, explain_ending
 from analysis.one_run.history import CeasefireHistory, Engine, simulate_comparison
 from analysis.one_run.summary import (
     comparison_name,
-    describe_run,
     ending_sentence,
     ends,
+    identify_run,
     outcome_lines,
     story_lines,
     why_sentences,
@@ -24,6 +24,8 @@ from analysis.one_run.summary import (
 from analysis.results.exports.call import records_call
 from analysis.results.result import EstimateRow, Result
 from analysis.wording.limits import announce_warnings, scenario_caveats
+from analysis.wording.setting_words import setup_lines
+from analysis.wording.terminal import story_text
 from ceasefire.api.errors import names_arguments
 from environment.errors import BadInput, nearest
 from environment.frameworks.names import PLAN
@@ -157,25 +159,26 @@ class Run(Result):
             ),
         ]
 
-    def answer(self) -> Answer:
+    def answer(self) -> Exhibit:
         """Return how the cease-fire ended and why, with the endings of its reruns.
 
         Returns
         -------
-        Answer
-            The sentences, table and notes that are printed.
+        Exhibit
+            The result, table and notes that are printed.
         """
-        return Answer(
-            "How did this simulated cease-fire end, and why?",
-            [f"The {ending_sentence(self.history)}", *why_sentences(self.comparison, self.explanation)],
-            ["Run", "The cease-fire"],
-            [(name, ends(ending, days)) for name, ending, days in self._variants()],
-            [
-                describe_run(self.history),
-                "All rows share parameters and random numbers. Use `ceasefire.compare` to estimate probabilities.",
-                *scenario_caveats(self.scenario),
+        return Exhibit(
+            question="How did this simulated cease-fire end, and why?",
+            results=[
+                f"The {ending_sentence(self.history)}",
+                *why_sentences(self.comparison, self.explanation),
             ],
-        )
+            heads=["Run", "The cease-fire"],
+            rows=[(name, ends(ending, days)) for name, ending, days in self._variants()],
+            given=setup_lines(simulated_settings(self.scenario, self.scenario.settings)),
+            source=f"{identify_run(self.history)} All rows share parameters and random numbers.",
+            advice=["Use `ceasefire.compare` to estimate probabilities."],
+        ).with_notes(scenario_caveats(self.scenario))
 
     def estimate_rows(self) -> Iterator[EstimateRow]:
         """Yield the ``days_survived`` of this run and of each rerun. A single run has no interval."""

@@ -87,7 +87,7 @@ def solve(
     # The solver needs Numba, so it is not imported with the other public names.
     from analysis.answers.without_effect import announce_unused_settings
     from analysis.wording.limits import SHARED_STRENGTH, announce_warnings
-    from analysis.wording.setting_words import describe_setup
+    from analysis.wording.setting_words import setup_lines
     from ceasefire.solvers.exact.pipeline import simulated_check, solve_framework, with_game
     from ceasefire.solvers.exact.result import SolveResult
 
@@ -113,7 +113,7 @@ def solve(
         results.append(solved)
         if callback:
             callback(solved)
-    return SolveResult(results, describe_setup(values))
+    return SolveResult(results, setup_lines(values))
 
 
 def _scenarios(frameworks: Sequence[object], settings: Mapping[str, Any]) -> list[tuple[Scenario, Scenario]]:

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from analysis.answers.answer import Answer
+from analysis.answers.exhibit import Exhibit
 from analysis.estimation.reported import NORMAL_95
 from analysis.one_run.account import cause_of_ending
 from analysis.results.exports.notebook import notebook_html
@@ -95,7 +95,7 @@ class Debrief:
             for row in each["options"]
         )
 
-    def answer(self) -> Answer:
+    def answer(self) -> Exhibit:
         """Return the debrief in words, with a table of the options."""
         sentences = [
             f"Your cease-fire {self.played['text']}. {self.played['cause']}".rstrip(),
@@ -103,7 +103,11 @@ class Debrief:
         ]
         routine = [text for text in self.played.get("delegated", {}).values() if text]
         if not self.decisions:
-            return Answer("Debrief", [*sentences, "There is no decision of yours to examine."], notes=routine)
+            return Exhibit(
+                question="Debrief",
+                results=[*sentences, "There is no decision of yours to examine."],
+                caveats=routine,
+            )
         exceptions = dict.fromkeys(text for each in self.decisions for text in each.get("later", ()))
         sentences.append(
             "One cease-fire owes much to chance, so the table shows what each option offered at the time."
@@ -129,12 +133,12 @@ class Debrief:
             f"What you could not know was drawn again, except {listed(FIXED)}.",
             f"{caveat} {wording.PICKED}" if self.picked else caveat,
         ]
-        return Answer(
-            "Debrief",
-            sentences,
-            heads,
-            [row for each in self.decisions for row in _rows(each, with_cost)],
-            notes,
+        return Exhibit(
+            question="Debrief",
+            results=sentences,
+            heads=heads,
+            rows=[row for each in self.decisions for row in _rows(each, with_cost)],
+            caveats=notes,
         )
 
     def __repr__(self) -> str:

@@ -9,11 +9,11 @@ from typing import Any
 from matplotlib.figure import Figure
 from matplotlib.text import Text
 
-from analysis.answers.answer import words_and_command
 from analysis.charts.axes import RESIZABLE, title_of
 from analysis.charts.frame import FORMS, house_style, printable, rendered
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.results.result import Result
+from analysis.wording.notes import words_and_command
 from analysis.wording.table_files import signed_csv
 
 

@@ -15,7 +15,7 @@ import pandas as pd
 import pytest
 
 import ceasefire
-from analysis.answers.answer import BaseAnswer
+from analysis.answers.exhibit import Exhibit
 from analysis.documents.stored_answer.answer_table import NUMBERS, RELATIVE
 from ceasefire.api.thresholds import threshold_study
 from experiments.designs.toml_text import study_toml
@@ -107,7 +107,7 @@ NUMBER = re.compile(r"(?<![<>\d.])[+-]?\d+(?:\.\d+)?")
 """Matches a printed number, unless it is only a bound, as in ">99%"."""
 
 
-def printed_cells(answer: BaseAnswer) -> Iterator[list[str]]:
+def printed_cells(answer: Exhibit) -> Iterator[list[str]]:
     """Yield the numbers in each cell of an answer's tables, apart from those that name a case."""
     for heads, *rows in answer.tables:
         labels = heads.index("case") + 1 if "case" in heads else 1
@@ -127,7 +127,7 @@ def is_in_one_row(numbers: list[str], table: pd.DataFrame) -> bool:
     return bool(np.all(matches, axis=0).any())
 
 
-def assert_files_hold(folder: Path, answer: BaseAnswer) -> None:
+def assert_files_hold(folder: Path, answer: Exhibit) -> None:
     words = (folder / "answer.md").read_text("utf-8")
     assert markdown_page(words).text.startswith(boxed_text(answer))
     table, cells = pd.read_csv(folder / "answer.csv"), [*printed_cells(answer)]

@@ -26,11 +26,12 @@ def agreed():
 def test_the_command_prints_the_result_and_its_rounds_only_on_request(agreed):
     short, rounds, everything = (talks(*words).stdout for words in ([], ["--rounds"], ["--all"]))
     assert short.startswith(f"{agreed}\n") and "round 1" not in short
-    not_settings = [line for line in short.splitlines() if not line.startswith("- ")]  # the test has many
-    assert len(not_settings) < 23
+    assert len(short.splitlines()) - len(agreed.answer().given) < 36  # the test has many settings
     assert rounds == f"{agreed.rounds()}\n" and "round 1" in rounds and len(everything) > len(rounds)
     for text in (short, rounds, everything):
-        assert "package values are simulated. All cease-fires use calibrated parameter sets" in text
+        assert "package values are simulated. All cease-fires use calibrated parameter sets" in " ".join(
+            text.split()
+        )
     said = json.loads(talks("--format", "json").stdout)
     assert said == agreed.to_dict()
 

@@ -170,7 +170,7 @@ def test_identified_parameters_are_found_and_the_others_listed(fit):
     assert [(row[0], row[-1]) for row in answer.rows] == list(zip(keys(), fit.identified, strict=True))
     assert (
         f"identifies {list(fit.identified).count('well')} of {len(keys())} parameters well"
-        in answer.sentences[0]
+        in answer.results[0]
     )
     text = report_text(fit)
     unpinned = [key for key, found in zip(keys(), fit.identified, strict=True) if found == "no"]

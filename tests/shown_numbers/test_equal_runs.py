@@ -9,7 +9,7 @@ import pandas as pd
 import pytest
 
 import ceasefire
-from analysis.answers.answer import Answer
+from analysis.answers.exhibit import Exhibit
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.over_assumptions import OverAssumptions
 from analysis.estimation.reported import Estimate
@@ -73,7 +73,7 @@ def intervals_without_width(value, path):
         yield from intervals_without_width(pd.DataFrame([value.as_row()]), path)
     elif isinstance(value, str):
         yield from ((path, match[0]) for match in EQUAL_ENDS.finditer(" ".join(value.split())))
-    elif isinstance(value, Answer):
+    elif isinstance(value, Exhibit):
         yield from intervals_without_width([value.text(everything=True), answer_table(value)], path)
     elif isinstance(value, Table):
         yield from intervals_without_width(value.text(), path)

@@ -7,7 +7,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.answers.answer import Answer
+from analysis.answers.exhibit import Exhibit
 from analysis.answers.number_rows import NumberRow
 from analysis.documents.stored_answer.answer_table import answer_table, case_table
 from analysis.estimation.arms import Arm
@@ -35,7 +35,7 @@ def test_a_fall_from_five_to_four_is_twenty_per_cent():
 
 def test_a_workbook_has_the_interval_that_its_heading_names():
     row = NumberRow({}, "survival", "%", Estimate(0.74, 0.72, 0.76, p05=0.5, p95=0.9))
-    table = case_table(Answer("", [], numbers=lambda: [row]))
+    table = case_table(Exhibit(question="", results=[], numbers=lambda: [row]))
     assert table.filter(like="90%").iloc[0].tolist() == [50, 90]
 
 

@@ -130,7 +130,7 @@ def test_an_outlook_gives_each_group_of_cease_fires_its_own_odds():
             "matching": futures(8, 0.03),
         },
     )
-    finding, comparison, risk = outlook.answer().sentences
+    finding, comparison, risk = outlook.answer().results
     assert "one major attack, 40% of cease-fires" in finding
     assert "80% of all cease-fires that reach day 30" in comparison
     assert "60% of new cease-fires" in comparison

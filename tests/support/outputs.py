@@ -18,7 +18,7 @@ def boxed_text(answer):
 
 
 def _words(parts):
-    return [text for label, lines, items in parts for text in (label, *lines, *items)]
+    return [text for label, lines in parts for text in (label, *lines)]
 
 
 def web_text(reply):

@@ -273,12 +273,12 @@ def evidence() -> Entries:
     yield "Patterns inside the target, outside it and unknown", three_patterns()
     yield "A failed directional test", directions([RIGHT, RIGHT, UNCLEAR, WRONG]).answer()
     for reason, events in incomparable().items():
-        yield f"No verdict on event data: {reason}", events.answer().sentences[0]
+        yield f"No verdict on event data: {reason}", events.answer().results[0]
     yield "All assumptions: high fear does harm through early renunciations", all_assumptions(0.1)[0].answer()
     learned = LearningResult.load(ROOT / "docs/findings/estimates")
-    yield "Learning: the weights explain a spread beyond its error", [*learned.answer().sentences]
+    yield "Learning: the weights explain a spread beyond its error", [*learned.answer().results]
     noisy = replace(learned, estimates=learned.estimates.assign(low=0.0, high=1.0))
-    yield "Learning: a spread within its error", [*noisy.answer().sentences]
+    yield "Learning: a spread within its error", [*noisy.answer().results]
 
 
 def ties() -> Entries:

@@ -280,10 +280,15 @@ class Briefing:
         return " ".join(filter(None, [*texts, words["sharing"] if self.partners else ""]))
 
     @property
-    def assumptions(self) -> str:
+    def faith(self) -> str:
         """A sentence that says whether Russia is assumed to value the peace."""
-        faith = WORDS["sure"]["faith"].get(f"{float(self.scenario.values[UNMEANT]):g}")
-        return f"{faith or WORDS['sure']['faith']['other']} This is not a forecast."
+        words: dict[str, str] = WORDS["sure"]["faith"]
+        return words.get(f"{float(self.scenario.values[UNMEANT]):g}", words["other"])
+
+    @property
+    def assumptions(self) -> str:
+        """The standing notes."""
+        return f"{self.faith} This is not a forecast."
 
     @property
     def caveats(self) -> list[str]:

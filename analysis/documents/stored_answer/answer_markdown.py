@@ -6,14 +6,15 @@ import re
 from collections.abc import Iterable, Sequence
 from textwrap import indent
 
-from analysis.answers.answer import METHOD, BaseAnswer, Part, words_and_command
+from analysis.answers.exhibit import METHOD, Exhibit, Part
+from analysis.wording.notes import words_and_command
 from analysis.wording.tables import MARKS, markdown_table
 
 LIST_MARK = re.compile(r"^(\d*)((?<=\d)[.)]|(?<!\d)[-+])(?= |$)")
 """Matches what would begin a list at the start of a line."""
 
 
-def answer_markdown(answers: Sequence[BaseAnswer], chart: str = "") -> list[str]:
+def answer_markdown(answers: Sequence[Exhibit], chart: str = "") -> list[str]:
     """Return an answer with its `chart` and its advice, then any further `answers`, and last the method of all."""
     first, *further = answers
     paragraphs = _boxed(first, "#")
@@ -28,27 +29,21 @@ def answer_markdown(answers: Sequence[BaseAnswer], chart: str = "") -> list[str]
     return paragraphs
 
 
-def _boxed(answer: BaseAnswer, heading: str) -> list[str]:
+def _boxed(answer: Exhibit, heading: str) -> list[str]:
     paragraphs = [f"{heading} {_escaped(answer.question)}"]
     for part in answer.above():
         paragraphs += _part(part)
     for heads, *rows in answer.tables:
         paragraphs.append(markdown_table(heads, rows, "l" * len(heads)).rstrip())
-    for part in answer.below(everything=True):
+    for part in answer.below():
         paragraphs += _part(part)
     return paragraphs
 
 
 def _part(part: Part) -> list[str]:
-    if not part.label:
-        paragraphs = [_paragraph(line) for line in part.lines]
-    elif len(part.lines) == 1:
-        paragraphs = [f"**{part.label}:** {_paragraph(part.lines[0])}"]
-    else:
-        paragraphs = [f"**{part.label}:**", _bullets(part.lines)]
-    if part.items:
-        paragraphs.append(_bullets(part.items))
-    return paragraphs
+    if len(part.lines) == 1:
+        return [f"**{part.label}:** {_paragraph(part.lines[0])}"]
+    return [f"**{part.label}:**", _bullets(part.lines)]
 
 
 def _bullets(lines: Iterable[str]) -> str:

@@ -6,7 +6,7 @@ from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Seq
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from analysis.answers.answer import BaseAnswer
+from analysis.answers.exhibit import Exhibit
 from analysis.answers.reproduction import Reproduction
 from analysis.results.exports.word_document import BODY, GAP, HEADING, ITEM, TITLE, WordDocument, text_height
 from environment.errors import BadInput
@@ -32,7 +32,7 @@ STORY = "The story of this run"
 class MemoEntry(NamedTuple):
     """What a memo takes from one result. `limits` has the sentences on the limits of its kind."""
 
-    answer: BaseAnswer
+    answer: Exhibit
     plot: Callable[[Axes], object]
     reproduction: Reproduction
     limits: str

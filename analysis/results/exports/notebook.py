@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from html import escape
 
-from analysis.answers.answer import BaseAnswer, Part, story_text, words_and_command
+from analysis.answers.exhibit import Exhibit, Part
+from analysis.wording.notes import words_and_command
+from analysis.wording.terminal import story_text
 
 NO_FORMULAS = "tex2jax_ignore mathjax_ignore"
 """The classes that stop a notebook from reading the text between two dollar signs as a formula."""
@@ -15,7 +17,7 @@ LABEL = "flex:0 0 6em"
 LINES = "flex:1 1 16em"
 
 
-def notebook_html(answer: BaseAnswer) -> str:
+def notebook_html(answer: Exhibit) -> str:
     """Return an answer in a box, followed by its advice."""
     boxed = [
         f"<p><strong>{escape(answer.question)}</strong></p>",
@@ -30,12 +32,8 @@ def notebook_html(answer: BaseAnswer) -> str:
 
 
 def _part(part: Part) -> str:
-    label = f'<b style="{LABEL}">{escape(part.label)}</b>' if part.label else ""
     lines = "".join(f"<div>{_line(line)}</div>" for line in part.lines)
-    if part.items:
-        items = "".join(f"<li>{escape(item)}</li>" for item in part.items)
-        lines += f"<ul>{items}</ul>"
-    return f'<div style="{PART}">{label}<div style="{LINES}">{lines}</div></div>'
+    return f'<div style="{PART}"><b style="{LABEL}">{escape(part.label)}</b><div style="{LINES}">{lines}</div></div>'
 
 
 def _line(line: str) -> str:

@@ -16,7 +16,7 @@ from docx.shared import Pt, RGBColor
 from matplotlib.backends.backend_agg import FigureCanvasAgg
 from matplotlib.figure import Figure
 
-from analysis.answers.answer import BaseAnswer, Part
+from analysis.answers.exhibit import Exhibit, Part
 from analysis.charts.axes import RESIZABLE, title_of
 from analysis.charts.frame import house_style, printable
 
@@ -136,7 +136,7 @@ class WordDocument:
         caption.paragraph_format.keep_with_next = True
         self._document.add_paragraph(text.strip(), CODE)
 
-    def add_box(self, answer: BaseAnswer) -> None:
+    def add_box(self, answer: Exhibit) -> None:
         """Add an answer, without its advice and its method, as one table with a border."""
         widths = _column_widths([answer.heads, *answer.rows]) if answer.rows else [TEXT_WIDTH]
         box = _Box(self._document, widths)
@@ -145,7 +145,7 @@ class WordDocument:
             box.add_part(part, BODY)
         for heads, *rows in answer.tables:
             box.add_cases(heads, rows)
-        for part in answer.below(everything=True):
+        for part in answer.below():
             box.add_part(part, SMALL)
         self.room -= box.height
 
@@ -197,13 +197,9 @@ class _Box:
 
     def add_part(self, part: Part, style: str) -> None:
         """Add a row with the label and the lines of a part."""
-        if part.label:
-            label_cell, cell = self._add_row([1, len(self._grid) - 1])
-            _fill(label_cell, [(part.label, style)], padding=GAP, is_bold=True)
-        else:
-            [cell] = self._add_row([len(self._grid)])
-        lines = [(line, style) for line in part.lines] + [(item, ITEM) for item in part.items]
-        self.height += _fill(cell, lines, padding=GAP)
+        label_cell, cell = self._add_row([1, len(self._grid) - 1])
+        _fill(label_cell, [(part.label, style)], padding=GAP, is_bold=True)
+        self.height += _fill(cell, [(line, style) for line in part.lines], padding=GAP)
 
     def add_cases(self, heads: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
         """Add a shaded row with the headings, and a row for each case."""

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from analysis.answers.answer import Answer
+from analysis.answers.exhibit import Exhibit
 from analysis.answers.without_effect import unused_sentence
 from analysis.charts.axes import ChartAxes, axes_or_new
 from analysis.results.result import EstimateRow, Result
@@ -28,7 +28,7 @@ from analysis.talks.answer import (
     without_given_guarantee,
 )
 from analysis.talks.negotiation import course_lines, zone_error
-from analysis.wording.rests_on import labelled, rests_on
+from analysis.wording.rests_on import rests_on
 from analysis.wording.setting_words import describe_setup, without_folder
 from environment.frameworks.names import PLAN
 from environment.log import record
@@ -176,7 +176,7 @@ class Negotiation(Result):
             shares |= {name: acceptance(*group) for name, group in zip(names, groups or (), strict=False)}
         return shares
 
-    def answer(self) -> Answer:
+    def answer(self) -> Exhibit:
         """Return the outcome with the agreed terms or, without an agreement, with the table of `summary`."""
         table = self._shares()
         rows: list[tuple[str, ...]] = [*terms_rows(self.setting.space, self.course)]
@@ -193,22 +193,26 @@ class Negotiation(Result):
             given = {key: x for key, x in given.items() if key not in schema() or x != schema()[key].value}
         unused = {key: reason for key in given if (reason := unused_because(key, self.setting))}
         used = {key: value for key, value in given.items() if key not in unused}
-        return Answer(
-            "Do Russia and Ukraine agree on a cease-fire, and on what terms?",
-            answer_sentences(self.setting.space, self.course, self._control, self.setting.model_version),
-            heads,
-            rows,
+        return Exhibit(
+            question="Do Russia and Ukraine agree on a cease-fire, and on what terms?",
+            results=answer_sentences(
+                self.setting.space, self.course, self._control, self.setting.model_version
+            ),
+            heads=heads,
+            rows=rows,
+            given=describe_setup({key: x for key, x in used.items() if key != PRESSURE_FROM}).items,
+        ).with_notes(
             [
                 *(unused_sentence({key: [given[key]]}, reason) for key, reason in unused.items()),
                 *setting_warnings(self.setting.values),
-                *labelled([*pressure_notes(used, self.setting.values), *rests_on(used)]),
+                *pressure_notes(used, self.setting.values),
+                *rests_on(used),
                 f"{table['all']['both']:.1%} of {self.setting.space.size:,} packages suit both sides "
                 f"(Monte Carlo error {100 * error:.1f} percentage points).",
                 *assumption_notes(self.setting),
                 f"{self.basis} One simulated negotiation: {self.identity}.",
                 HOW_OFTEN,
             ],
-            describe_setup({key: x for key, x in used.items() if key != PRESSURE_FROM}),
         )
 
     def plot(self, ax: Axes | None = None) -> ChartAxes:

@@ -7,12 +7,12 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from agents.talks.verdicts import Verdict
-from analysis.answers.answer import USUAL_LIMITS, Answer
+from analysis.answers.exhibit import Exhibit
 from analysis.charts.case_rows import Case
 from analysis.charts.colours import BLACK, Colour
 from analysis.estimation.estimates import Estimate
 from analysis.results.result import EstimateRow, Result
-from analysis.wording.notes import Note, Rank
+from analysis.wording.notes import USUAL_LIMITS, Note, Rank
 from analysis.wording.phrases import MONTE_CARLO, OVER_SETS
 from environment.support.formatting import BARE, between, format_percent, format_points, listed
 from environment.talks.packages import code_of, issue_of, options_of
@@ -127,12 +127,12 @@ class PackageResults(Result):
             return f"Russia and Ukraine would sign this package, but {listed(self.vetoes)} would veto it"
         return "Russia and Ukraine would sign this package"
 
-    def answer(self) -> Answer:
+    def answer(self) -> Exhibit:
         """Return the verdicts and the outlook in words, with a table.
 
         Returns
         -------
-        Answer
+        Exhibit
         """
         interval_name = OVER_SETS if self._is_over_sets else MONTE_CARLO
         survival = self._with_interval(self.survival, 0, f"{interval_name} ")
@@ -147,13 +147,12 @@ class PackageResults(Result):
         rows = [
             [label, text, terms] for (label, text), terms in zip(self._texts().items(), blocking, strict=True)
         ]
-        return Answer(
-            "Would this package be signed, and would it last?",
-            sentences,
-            ["", "Chance", "Blocking term"],
-            rows,
-            self._notes(),
-        )
+        return Exhibit(
+            question="Would this package be signed, and would it last?",
+            results=sentences,
+            heads=["", "Chance", "Blocking term"],
+            rows=rows,
+        ).with_notes(self._notes())
 
     def _notes(self, marks: str = "Brackets") -> list[str]:
         package = f"The package: {package_sentence(self.package)}. {self._defaults()}"

@@ -27,10 +27,8 @@ function downloads({ chart, numbers, csv, code }, memo) {
     said);
 }
 
-function partView({ label, lines, items }) {
-  return make("div", { className: "part" }, label ? make("b", {}, label) : "",
-    make("div", {}, ...lines.map((line) => make("p", {}, line)),
-      items.length ? make("ul", {}, ...items.map((item) => make("li", {}, item))) : ""));
+function partView({ label, lines }) {
+  return make("div", { className: "part" }, make("b", {}, label), make("div", {}, ...lines.map((line) => make("p", {}, line))));
 }
 
 function adviceView({ words, command }) {

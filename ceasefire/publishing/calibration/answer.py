@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from analysis.answers.answer import Answer
+from analysis.answers.exhibit import Exhibit
 from ceasefire.publishing.calibration.fit import Fit
 from ceasefire.publishing.calibration.report import parameters
 from ceasefire.publishing.calibration.space import settings
 from environment.support.formatting import listed, short
 
 
-def calibration_answer(fit: Fit) -> Answer:
+def calibration_answer(fit: Fit) -> Exhibit:
     """Return each parameter's posterior, how well the evidence identifies it, and whether the fit passed its check."""
     table = parameters(fit)
     weak, unknown = (int((table["identified"] == word).sum()) for word in ("weakly", "no"))
@@ -24,18 +24,16 @@ def calibration_answer(fit: Fit) -> Answer:
         ]
         for row in table.to_dict("records")
     ]
-    return Answer(
-        "What does the evidence say about the uncertain parameters?",
-        [
+    return Exhibit(
+        question="What does the evidence say about the uncertain parameters?",
+        results=[
             f"The evidence identifies {len(table) - weak - unknown} of {len(table)} parameters well, {weak} weakly and "
             f"{unknown} not at all.",
             f"Simulation-based calibration FAILS for data simulated by {listed(failed)}."
             if failed
             else "The fit passes simulation-based calibration.",
         ],
-        ["Parameter", "Prior range", "Estimate", "90% interval", "Identified"],
-        rows,
-        [
-            f"Estimates are posterior means. {fit.sizes.sets:,} parameter sets were simulated, seed {fit.seed}."
-        ],
+        heads=["Parameter", "Prior range", "Estimate", "90% interval", "Identified"],
+        rows=rows,
+        source=f"Estimates are posterior means. {fit.sizes.sets:,} parameter sets were simulated, seed {fit.seed}.",
     )

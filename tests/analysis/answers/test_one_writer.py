@@ -11,7 +11,7 @@ from matplotlib.figure import Figure
 from matplotlib.text import Text
 
 import ceasefire
-from analysis.answers.answer import Answer
+from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_notes import SURVIVORS
 from analysis.documents.stored_answer.answer_files import answer_files
 from analysis.documents.stored_answer.answer_table import answer_table
@@ -112,12 +112,10 @@ def test_the_usual_answer_is_the_answer_about_survival(key):
 
 def test_notes_are_ranked_and_only_the_whole_answer_has_the_details():
     warning, detail = Note("A long warning.", Rank.WARNING, brief="Beware."), Note("A detail.", Rank.DETAIL)
-    answer = Answer(
-        "?", ["Yes."], notes=[ADJUSTED, detail, "Plain.", warning.with_rank(Rank.CAVEAT), warning]
-    )
-    assert answer.notes == [warning, "Plain.", ADJUSTED, detail] and answer.paragraph == "Yes. Beware."
-    assert answer.footnotes() == [warning, "Plain."]
-    assert answer.footnotes(everything=True) == [warning, "Plain.", f"{ADJUSTED} {detail}"]
+    notes = [ADJUSTED, detail, "Plain.", warning.with_rank(Rank.CAVEAT), warning]
+    answer = Exhibit(question="?", results=["Yes."]).with_notes(notes)
+    assert answer.paragraph == "Yes. Warning: Beware." and answer.caveats == ["Plain."]
+    assert answer.method == [ADJUSTED, detail, warning] and detail not in answer.text()
     assert pickle.loads(pickle.dumps(answer)).text() == answer.text()
 
 

@@ -7,8 +7,7 @@ from collections import Counter
 import pytest
 
 import ceasefire
-from analysis.answers.answer import METHOD
-from analysis.answers.exhibit import Exhibit
+from analysis.answers.exhibit import METHOD, Exhibit
 from analysis.documents.stored_answer.answer_files import answer_files
 from analysis.results.result import Result
 from analysis.wording.notes import ADVICE, Note, basis

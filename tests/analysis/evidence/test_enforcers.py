@@ -128,8 +128,8 @@ def test_validation_reports_the_record_without_counting_it_or_the_forces_sent_as
     validation = PatternValidation(patterns, others, pd.DataFrame(), pd.DataFrame(), 24, 0, 1, table)
 
     answer = validation.answer()
-    assert answer.sentences[0].startswith("Of 3 patterns, ")
-    assert "too uncertain to fit or to confirm" in answer.sentences[-1]
+    assert answer.results[0].startswith("Of 3 patterns, ")
+    assert "too uncertain to fit or to confirm" in answer.results[-1]
     verdicts = {(row[0], row[3]): row[4] for row in answer.rows}
     assert verdicts["Forces sent to a lesser breach", "not a test"] == "not compared"
     assert verdicts["Fire on a lesser breach", "held out"] == "outside"

@@ -478,7 +478,7 @@ def test_text_and_figure_name_the_one_measure_that_lies_outside():
     verdict = "This cease-fire lies outside the model's range, with less violence at first."
     figure = html.unescape(found.figure()["course.svg"].decode())
     assert (
-        found.answer().sentences[0] == verdict
+        found.answer().results[0] == verdict
         and found.details().startswith(verdict)
         and f"<desc>{verdict}" in figure
     )

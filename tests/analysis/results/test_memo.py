@@ -8,7 +8,6 @@ import pytest
 from matplotlib.figure import Figure
 
 import ceasefire as library
-from analysis.answers.answer import Answer
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.reproduction import Reproduction
 from analysis.charts.axes import axes_or_new
@@ -154,19 +153,21 @@ def test_a_memo_is_a_current_document_in_british_english():
     def plot(axes):
         add_heading(axes, "aid of $5bn", [])
 
-    answer = Answer("Question?", ["Answer."], ["case", "value"], [["eFP model", "1"]])
+    answer = Exhibit(
+        question="Question?", results=["Answer."], heads=["case", "value"], rows=[["eFP model", "1"]]
+    )
     memo = read_memo(memo_content([entry(answer, plot)]))
     assert memo.settings.element.xpath(".//*[@w:name='compatibilityMode']/@w:val") == ["15"]
     assert {*memo.styles.element.xpath(".//w:lang/@w:val")} == {"en-GB"}
     assert memo.inline_shapes[0]._inline.docPr.get("descr") == "Aid of $5bn"
-    assert box_texts(memo) == ["Question? Answer. case value eFP model 1"]
+    assert box_texts(memo) == ["Question? Result Answer. case value eFP model 1"]
 
 
 class WithoutTable(Result):
     estimate_rows = plot = print
 
     def answer(self):
-        return Answer("Question?", ["Answer."])
+        return EXHIBIT
 
 
 def test_a_memo_without_a_name_replaces_no_file(tmp_path, monkeypatch):
