@@ -42,8 +42,11 @@ COMBINED = {
 """Descriptions of the shorthand settings, each of which sets several parameters."""
 SOLVABLE = "rules.russia"
 """Key of the only decision rule that can be set to a file with a solved policy."""
-RULES_OF_14 = "rules_of_14"
-"""Key of the switch for the rules that model version 14 mended. It follows from the version, so it has no `Spec`."""
+RULES_OF_14, RULES_OF_15 = "rules_of_14", "rules_of_15"
+SWITCHES = {RULES_OF_14: 1, RULES_OF_15: 0}
+"""Whether the rules that a model version mended are the default. They follow from the version, so have no `Spec`."""
+LATER_WAR = "payoff.later_war"
+"""Key of the weight that only the rules of model version 15 read."""
 DECLARED: dict[str, Spec] = {}
 """Parameters that agent classes have added to the schema through `declare`."""
 
@@ -317,5 +320,5 @@ def scaled(key: str, value: float, factor: float) -> float:
 
 
 def defaults() -> dict[str, Value]:
-    """Return the default value of every parameter by dotted key, and that of the switch `RULES_OF_14`."""
-    return {key: spec.value for key, spec in schema().items()} | {RULES_OF_14: 1}
+    """Return the default value of every parameter by dotted key, and that of the `SWITCHES`."""
+    return {key: spec.value for key, spec in schema().items()} | SWITCHES

@@ -31,7 +31,7 @@ from agents.reasoning.choice import belief_mean, by_gravity, deliverable, prompt
 from agents.reasoning.delivery import OPEN_WAR, REFERENCE, WAR_ONCE_SIGNED, Forecast, Promised
 from agents.reasoning.doctrine import learned_force
 from agents.reasoning.expected_response import idle_denial
-from agents.reasoning.ladder import ATTACK, LANES, due_on_clock, fill_danger
+from agents.reasoning.ladder import ATTACK, INCURSION, LANES, due_on_clock, fill_danger
 from environment.engine.array_types import Array4
 from environment.engine.compiled_scenario import MAX_TIERS, RUSSIA, World
 from environment.engine.compiler.kernel import compiled
@@ -81,6 +81,11 @@ def forecast_fields(world: World, side: int, promised: Promised) -> dict[str, An
         "not_in_attack": idle_denial(world, side),
         "war_weight_sizes": tiers.war_weight_sizes[side] * float(side == RUSSIA),
         "per_exchange": world.p.war_per_exchange,
+        # the force on the contact line
+        "faces_line": world.on_line and side == RUSSIA,
+        "hits_line_in_war": bool(world.p.tripwire_in_war) and world.binds[side],
+        "line_punishment": world.p.tripwire_cost,
+        "line_war_weight": world.p.tripwire_war_weight,
         "chances": np.zeros(ATTACK + 1),  # working space: the probability that a tier responds to each level
     }
 
@@ -315,6 +320,16 @@ def value_responses(leader: LeaderRecord, seen: Situation) -> None:
     fill_danger(plan)
 
 
+@compiled
+def line_cost(leader: LeaderRecord, level: int, ramp: float) -> float:
+    """Return the expected cost of hitting a force on the contact line with a violation, with the risk of war (R18)."""
+    if not (leader.rules_of_15 and leader.faces_line and level >= INCURSION):
+        return leader.tripwire_cost[level] * ramp
+    share = ramp * leader.line_share
+    risk = war_probability(leader.per_exchange, leader.line_war_weight, share, leader.severity[level])
+    return leader.line_punishment * share - risk * leader.kinds[leader.variant].war
+
+
 # The response to open war
 
 
@@ -324,6 +339,8 @@ def war_response_cost(leader: LeaderRecord, level: int, hours: float, stance: in
     traits = leader.kinds[leader.variant]
     days = float(days_of_exchanges(traits.plan.tail))
     expected_cost = leader.tripwire_in_war * ramp
+    if leader.rules_of_15 and leader.hits_line_in_war:
+        expected_cost = line_cost(leader, ATTACK, ramp)
     for k in range(leader.tiers):
         if not has_forecast(leader, k):
             continue

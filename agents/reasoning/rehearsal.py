@@ -80,10 +80,23 @@ class Rehearsal:
         return [branch for branch in branches if branch.probability > 0.0]
 
     def willingness(self, tier: int, level: int, stance: int, doubt: float) -> float:
-        """Return the mean weight that would respond if each state decided alone, without a doctrine."""
+        """Return the mean weight that would respond if each state decided alone, without a doctrine.
+
+        From model version 15, it leaves out Ukraine where it acts beside its partners and cannot stop them.
+        """
+        world = self.world
         response_chances, _ = self._chances(self._call(tier, level, stance, doubt), UNBOUND)
-        called = self.world.tiers.called[self.side][tier]
-        return math.sumprod(response_chances, [self.world.weight[state] for state in called])
+        weights = list(world.weight)
+        if world.rules_of_15 and world.tiers.partners[tier] and not self._depends_on_ukraine(tier):
+            weights[world.ukraine_state] = 0
+        return math.sumprod(
+            response_chances, [weights[state] for state in world.tiers.called[self.side][tier]]
+        )
+
+    def _depends_on_ukraine(self, tier: int) -> bool:
+        """Return whether Ukraine, if it is asked, leads a tier or has a vote in it."""
+        tiers = self.world.tiers
+        return tiers.decision[tier] == QUORUM or tiers.lead[tier] == self.world.ukraine_state
 
     def _call(self, tier: int, level: int, stance: int, doubt: float) -> Call:
         """Return what the first state of a tier observes."""
@@ -192,7 +205,7 @@ class Rehearsal:
         """Return the probability that each state's response arrives while the parties wait for it."""
         tiers, key = self.world.tiers, (call.tier, call.at_war)
         if key not in self._arrivals:
-            wait = tiers.allowed_in_war[call.tier] if call.at_war else tiers.allowed[call.tier]
+            wait = tiers.allowed_in_new_war[call.tier] if call.at_war else tiers.allowed[call.tier]
             delays = (self.world.delay(call.tier, state) for state in tiers.called[self.side][call.tier])
             self._arrivals[key] = tuple(arrival_chance(least, mean, wait / HOUR) for least, mean in delays)
         return self._arrivals[key]

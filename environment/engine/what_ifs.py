@@ -13,7 +13,7 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from environment.data import tables
-from environment.parameters import Value, schema
+from environment.parameters import SWITCHES, Value, schema
 
 STATE, SCHEDULE = "state.", "schedule."
 PREFIXES = (STATE, SCHEDULE)
@@ -136,8 +136,8 @@ class Period(NamedTuple):
 
 
 def has_optional_settings(values: Mapping[str, Value]) -> bool:
-    """Return whether a scenario's values have any key besides the parameters and the switch `RULES_OF_14`."""
-    return len(values) > len(schema()) + 1
+    """Return whether a scenario's values have any key besides the parameters and the `SWITCHES`."""
+    return len(values) > len(schema()) + len(SWITCHES)
 
 
 def read_what_ifs(values: Mapping[str, Value]) -> WhatIfs:

@@ -4,7 +4,7 @@ import pytest
 
 from ceasefire import compare
 from ceasefire.game.treaties import package_values, setting_of
-from environment.parameters import defaults, schema
+from environment.parameters import LATER_WAR, defaults, schema
 from experiments.settings.scenario import resolve
 from experiments.talks.engine import worth_of
 from experiments.versioning import model_record
@@ -15,7 +15,7 @@ TEN = {"model_version": 10}
 
 
 @pytest.mark.quick_cases(1)
-@pytest.mark.parametrize("key", [key for key in later_parameters(10) if key in schema()])
+@pytest.mark.parametrize("key", [key for key in later_parameters(10) if key in schema().keys() - {LATER_WAR}])
 def test_a_later_parameter_counts_in_the_digest_only_when_it_is_switched_on(key):
     off, spec = later_parameters(10)[key], schema()[key]
     on = next(value for value in spec.choices or (spec.max, spec.min) if value != off)

@@ -21,7 +21,7 @@ from environment.engine.what_ifs import GROUPS as RELIABILITIES
 from environment.frameworks import framework as frameworks
 from environment.frameworks.triggers import MAJOR_ATTACK, MILDEST
 from environment.log import STANCES
-from environment.parameters import Spec, schema
+from environment.parameters import LATER_WAR, Spec, schema
 from experiments.settings import scenario as scenarios
 from experiments.settings.headcounts import is_abridged, round_drawn
 from experiments.settings.scenario import OF_REPUTATION, Scenario, resolve
@@ -46,7 +46,7 @@ OF_SETS = tuple(key for key in LATER if key.startswith("sets."))
 OF_FORECASTS = ("response.by_measure", "verification.updates_cases")
 """The switches of the rules of model version 13. A fourth group of scenarios draws them."""
 CARRIED_REPUTATION = ("carried.came", "carried.due")
-OF_OWN_DICE = (*OF_FORECASTS, *OF_REPUTATION, *CARRIED_REPUTATION)
+OF_OWN_DICE = (*OF_FORECASTS, *OF_REPUTATION, *CARRIED_REPUTATION, LATER_WAR)
 SWITCHED_OFF = tuple(key for key in later_parameters(11) if key in schema() and key not in OF_OWN_DICE)
 """The others that were added to the frozen model version 11. A third group of scenarios gets them."""
 FIRST_WITH_LATER = 230
@@ -452,8 +452,8 @@ def chosen_values(given: Configuration) -> dict[str, Any]:
 def wanted_values() -> Iterable[tuple[str, Any]]:
     """Yield the key-value pairs that the configurations must cover: bounds, defaults and all choices."""
     for key, spec in schema().items():
-        for value in spec.choices or (spec.min, spec.max, spec.value):
-            yield key, value
+        if key != LATER_WAR:
+            yield from ((key, value) for value in spec.choices or (spec.min, spec.max, spec.value))
     for key, leaf in frameworks.schema().items():
         if leaf.kind in (int, float):
             yield from ((f"framework.{key}", value) for value in bounds(key, leaf))

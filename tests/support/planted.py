@@ -295,7 +295,7 @@ EXPECTATIONS = (
           "world.k_lowest_level[k]", "0"),
     Fault("Russia ignores a lowest level", "agents.reasoning.weighing:foresee_tiers", "leader.lowest_level[tier]", "0"),
     Fault("a war has the short wait", "environment.events.aftermath:_arrived",
-          "world.k_allowed_in_war", "world.k_allowed"),
+          "world.k_allowed_in_new_war", "world.k_allowed"),
     Fault("forces on their way turn back", "environment.events.aftermath:respond_to_war",
           "world.late_help_counts", "False"),
     Fault("a refusal is never seen", "environment.events.responses:_fail", "sees_shortfall(state, case, k)", "pass"),

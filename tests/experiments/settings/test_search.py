@@ -60,7 +60,7 @@ def test_a_state_that_a_shared_description_mentions_finds_no_other_state():
 
 def test_a_setting_of_every_state_is_listed_once():
     assert explained("withdrawal") == ["state.STATE.withdrawal_day"]
-    assert [key for key in explained("") if "DEU" in key or "later" in key] == []
+    assert [key for key in explained("") if "DEU" in key or ".later." in key] == []
 
 
 @pytest.mark.parametrize("query", ["persistent", "persistent violations", "persisting"])

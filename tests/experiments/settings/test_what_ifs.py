@@ -20,7 +20,7 @@ from environment.data import tables
 from environment.errors import BadInput
 from environment.model import CeasefireModel
 from environment.narration.sentences import every_event
-from environment.parameters import RULES_OF_14, schema
+from environment.parameters import SWITCHES, schema
 from environment.parties import COMING, Situation
 from experiments import compiled
 from experiments.designs.design import build_design
@@ -91,7 +91,7 @@ def quiet_model(settings: dict[str, Any]) -> CeasefireModel:
 
 
 def test_unused_settings_are_not_among_the_parameters():
-    assert resolve().values.keys() == {*schema(), RULES_OF_14}
+    assert resolve().values.keys() == {*schema(), *SWITCHES}
     assert not any(key.startswith(("state.", "schedule.")) for key in schema())
 
 

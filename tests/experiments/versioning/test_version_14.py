@@ -13,7 +13,7 @@ from ceasefire.game.treaties import Doctrine, Regime, checked_treaty
 from ceasefire.solvers.games.ceasefire_parameters import case_parameters
 from environment.errors import BadInput
 from environment.frameworks.framework import caveats
-from environment.parameters import RULES_OF_14, defaults, schema
+from environment.parameters import RULES_OF_14, SWITCHES, defaults, schema
 from experiments import compiled
 from experiments.designs.sampling import Sample, _ranges, draw, read_sample
 from experiments.settings.reduced import reduced, unreduced
@@ -58,7 +58,7 @@ def test_users_neither_see_nor_set_the_switch(version):
 
 def test_the_same_values_have_another_digest_under_the_rules_of_14():
     new = resolve(settings=OF_14)
-    same_values = {key: value for key, value in new.values.items() if key != RULES_OF_14}
+    same_values = {key: value for key, value in new.values.items() if key not in SWITCHES}
     assert resolve(settings=OF_13 | same_values).digest() != new.digest()
 
 
