@@ -7,7 +7,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from analysis.answers.asking.experiment import Experiment
-from analysis.answers.number_rows import NumberRow
+from analysis.answers.number_rows import Case, NumberRow
 from analysis.estimation.effects.factorial import Effect, Factorial, Place
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.reported import NOTHING, Estimate
@@ -142,8 +142,11 @@ class CaseTable:
         points = [TableCase(place) for place in factorial.layout.exported_cells if not self._is_listed(place)]
         for case in (*points, *self.baselines):
             if difference := self.difference(case):
-                columns = {"framework": case.arm} if case.arm else factorial.layout.cells[case.place].columns
-                yield NumberRow.gap(columns, factorial.measure, difference.estimate, start)
+                columns, versus = self._columns(case), self._columns(reference)
+                yield NumberRow.gap(columns, factorial.measure, difference.estimate, start, versus)
+
+    def _columns(self, case: TableCase) -> Case:
+        return {"framework": case.arm} if case.arm else self.factorial.layout.cells[case.place].columns
 
     def _is_listed(self, place: Place) -> bool:
         """Return whether `change_rows` has the difference of a design point from the reference."""

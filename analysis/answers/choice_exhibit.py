@@ -10,13 +10,15 @@ from analysis.answers.choice_options import ReportedOptions, Standing, bound_wor
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_notes import exhibit_of
 from analysis.answers.exhibit_table import Column, ExhibitTable, Row
-from analysis.answers.number_rows import PERCENT, NumberRow
+from analysis.answers.number_rows import PERCENT, Case, NumberRow
 from analysis.answers.other_outcomes import CasePair, OtherOutcomes
 from analysis.answers.patterns import Pattern, change_line
 from analysis.estimation.choice import FINALISTS
 from analysis.estimation.choice_over_sets import ChoiceOverSets
+from analysis.estimation.estimates import Estimate
 from analysis.estimation.goal import Limit
 from analysis.estimation.verdicts import Difference
+from analysis.estimation.vocabulary import Measure
 from analysis.wording.notes import Note, Rank
 from analysis.wording.number_format import NumberFormat
 from environment.support.formatting import MISSING, counted, filled, format_percent, listed
@@ -29,6 +31,7 @@ NOTABLE_BREACH = 0.05
 """The share of sets of assumptions from which breaking a limit is a warning."""
 BELIEF = Note("Russia believes the terms, and any gain from them rests on that.", Rank.BASIS)
 CONSENT = "Whether Russia would consent to these terms is not modelled."
+VARIED = {"assumptions": "varied"}
 NOT_TRIED = "The choice was not tried under other assumptions."
 
 
@@ -318,33 +321,46 @@ class ChoiceAnswer:
         """Yield the numbers of ``answer.csv``."""
         options, measure = self.options, self._measure
         for point in options.points:
-            case = {"option": options.description(point), "chosen": point == self._choice}
-            yield NumberRow.level(case, measure, options.gain(point))
+            yield self._level_row(point, measure, options.gain(point))
             for limit in self._goal.limits:
-                yield NumberRow.level(case, options.risks(limit).measure, options.risk(limit, point))
+                yield self._level_row(point, options.risks(limit).measure, options.risk(limit, point))
             if point in options.frontier and point != REFERENCE:
                 change = self._from_reference(point).estimate
-                row = NumberRow.change(case, measure, change, options.description(REFERENCE))
-                yield row._replace(estimate=change)
+                yield self._change_row(point, REFERENCE, change)._replace(estimate=change)
         if self._choice is None:
             return
-        case = {"option": options.description(self._choice), "chosen": True}
-        varied = {"assumptions": "varied"}
-        for gains, where in ((self._term_gains, {}), (self._term_gains_elsewhere, varied)):
+        for gains, where in ((self._term_gains, {}), (self._term_gains_elsewhere, VARIED)):
             for key, gain in gains.items():
-                without = options.description(self._outcome.undone[key])
-                yield NumberRow.change(
-                    case | {"term": self._term(key)} | where, measure, gain.estimate, without
-                )
+                row = self._change_row(self._choice, self._outcome.undone[key], gain.estimate)
+                yield _under(row._replace(case={**row.case, "term": self._term(key)}), where)
         if self._over_sets:
             effect = self._over_sets.against(REFERENCE).effect
-            row = NumberRow.change(case | varied, measure, effect, options.description(REFERENCE))
-            yield row._replace(estimate=effect)
+            row = self._change_row(self._choice, REFERENCE, effect)
+            yield _under(row._replace(estimate=effect), VARIED)
             for point in dict.fromkeys([self._choice, REFERENCE]):
-                case = {"option": options.description(point), "chosen": point == self._choice} | varied
                 for limit in self._goal.limits:
-                    name = f"share of sets over the limit on {options.risks(limit).measure.noun}"
-                    yield NumberRow(case, name, PERCENT, self._over_sets.share_over(limit, point))
+                    limited = options.risks(limit).measure
+                    row = self._level_row(point, limited, self._over_sets.share_over(limit, point))
+                    words, key = (
+                        f"share of sets over the limit on {limited.noun}",
+                        f"{row.key}_over_limit_share",
+                    )
+                    yield _under(
+                        row._replace(quantity=words, unit=PERCENT, compared_with="", key=key), VARIED
+                    )
+
+    def _case(self, point: int) -> dict[str, object]:
+        return {"option": self.options.description(point), "chosen": point == self._choice}
+
+    def _level_row(self, point: int, measure: Measure, estimate: Estimate) -> NumberRow:
+        return NumberRow.level(self._case(point), measure, estimate)._replace(at=self.options.columns(point))
+
+    def _change_row(self, point: int, start: int, change: Estimate) -> NumberRow:
+        options = self.options
+        row = NumberRow.change(
+            self._case(point), self._measure, change, options.description(start), options.columns(start)
+        )
+        return row._replace(at=options.columns(point))
 
     @property
     def chart_source(self) -> str:
@@ -380,3 +396,8 @@ class ChoiceAnswer:
             numbers=self.number_rows,
             terms=self._terms_table(),
         )
+
+
+def _under(row: NumberRow, assumptions: Case) -> NumberRow:
+    """Return a row with the column that says under which `assumptions` it was estimated."""
+    return row._replace(case={**row.case, **assumptions}, at={**(row.at or {}), **assumptions})

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from enum import Enum
 from functools import cached_property
 from string import ascii_uppercase
@@ -45,6 +46,10 @@ class ReportedOptions:
     def points(self) -> range:
         """All options."""
         return range(len(self._rows))
+
+    def columns(self, point: int) -> Mapping[str, object]:
+        """Return the values that identify an option in exported tables."""
+        return self.experiment.layout.cells[self.places[point]].columns
 
     def risks(self, limit: Limit) -> Factorial:
         """Return the quantity of a limit."""

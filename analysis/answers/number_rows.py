@@ -6,10 +6,13 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import Any, NamedTuple
 
+from analysis.estimation.arms import YEAR
 from analysis.estimation.effects.factorial import Effect, Factorial
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.quantities import HOLDS, LASTS, RELATIVE_QUANTITIES
+from analysis.estimation.quantity_names import name_of
 from analysis.estimation.reported import Estimate
-from analysis.estimation.vocabulary import BASELINES, Measure
+from analysis.estimation.vocabulary import BASELINES, Measure, vocabulary
 from experiments.settings.plain_names import plain_framework
 
 PERCENT = "%"
@@ -18,19 +21,37 @@ _EXPORTED_UNITS = {"": "number", "a year": "per year"}
 """The units that a table words differently from a sentence."""
 
 
-class NumberRow(NamedTuple):
-    """One number of an answer. Its `estimate` is a share if the unit is `PERCENT` or `POINTS`."""
+type Case = Mapping[str, Any]
 
-    case: Mapping[str, Any]
+
+class NumberRow(NamedTuple):
+    """One number of an answer. Its `estimate` is a share if the unit is `PERCENT` or `POINTS`.
+
+    A report names the number after the last three fields, which hold no wording.
+
+    Attributes
+    ----------
+    key
+        The documented name of the quantity; see `quantity_key`.
+    at
+        The values that identify the case, if the columns of `case` are words.
+    versus
+        For a difference, the values that identify the case from which it starts.
+    """
+
+    case: Case
     quantity: str
     unit: str
     estimate: Estimate
     compared_with: str = ""
     relative_change: float | None = None
     is_change: bool = False
+    key: str = ""
+    at: Case | None = None
+    versus: Case | None = None
 
     @classmethod
-    def level(cls, case: Mapping[str, Any], measure: Measure, estimate: Estimate) -> NumberRow:
+    def level(cls, case: Case, measure: Measure, estimate: Estimate) -> NumberRow:
         """Return the row of a quantity as it was asked for."""
         unit = measure.unit.strip()
         return cls(
@@ -39,11 +60,14 @@ class NumberRow(NamedTuple):
             unit=_EXPORTED_UNITS.get(unit, unit),
             estimate=estimate,
             compared_with=measure.selection.baseline,
+            key=quantity_key(measure),
         )
 
     @classmethod
-    def change(cls, case: Mapping[str, Any], measure: Measure, estimate: Estimate, start: str) -> NumberRow:
-        """Return the row of a quantity's paired change from the case `start`."""
+    def change(
+        cls, case: Case, measure: Measure, estimate: Estimate, start: str, versus: Case | None = None
+    ) -> NumberRow:
+        """Return the row of a quantity's paired change from the case `versus`, which is called `start`."""
         unit = POINTS if measure.unit == PERCENT else cls.level(case, measure, estimate).unit
         shown = replace(estimate.monte_carlo, p05=estimate.p05, p95=estimate.p95)
         return cls(
@@ -53,13 +77,27 @@ class NumberRow(NamedTuple):
             estimate=shown,
             compared_with=start,
             is_change=True,
+            key=quantity_key(measure),
+            versus=versus,
         )
 
     @classmethod
-    def gap(cls, case: Mapping[str, Any], measure: Measure, estimate: Estimate, start: str) -> NumberRow:
+    def gap(cls, case: Case, measure: Measure, estimate: Estimate, start: str, versus: Case) -> NumberRow:
         """Return the row of a quantity's difference from `start`, the reference row of an exhibit."""
-        row = cls.change(case, measure, estimate, start)
+        row = cls.change(case, measure, estimate, start, versus)
         return row._replace(quantity=f"{measure.noun.removeprefix('the ')} minus the reference")
+
+
+def quantity_key(measure: Measure) -> str:
+    """Return the one name of a quantity, however it was asked for, such as ``major_attacks_vs_ukraine_alone``."""
+    key, baseline, arm = measure.selection
+    lasts_to_horizon = key == LASTS or (key == HOLDS and max(measure.horizons) <= YEAR)
+    if lasts_to_horizon and baseline in BASELINES and not arm:
+        return "contribution" if baseline == UKRAINE_ALONE else name_of("gain")
+    words = ["survival" if lasts_to_horizon else name_of(key), arm]
+    if baseline and baseline != (vocabulary()[key].baseline if key in RELATIVE_QUANTITIES else ""):
+        words += ["vs", baseline]
+    return "_".join(filter(None, words)).lower().replace(" ", "_")
 
 
 def level_rows(factorial: Factorial) -> Iterator[NumberRow]:
@@ -102,10 +140,10 @@ def effect_rows(factorial: Factorial, effects: Iterable[Effect]) -> Iterator[Num
     layout = factorial.layout
     is_nonnegative_amount = measure.kind == "amount" and measure.bounds[0] >= 0
     for effect in effects:
-        case = _end_case(factorial, effect)
+        start, end = (_case_at(factorial, effect, level) for level in (effect.start, effect.end))
         factor = layout.factors[effect.factor]
         start_label = f"{factor.head}: {factor.labels[effect.start]}"
-        row = NumberRow.change(case, measure, effect.change, start_label)
+        row = NumberRow.change(end, measure, effect.change, start_label, start)
         if is_nonnegative_amount and effect.change.is_clear:
             start_mean = effect.means[effect.start]
             if start_mean:
@@ -130,9 +168,9 @@ def ukraine_alone_rows(factorial: Factorial) -> Iterator[NumberRow]:
         yield from change_rows(factorial.selecting(key=key, baseline="", arm=UKRAINE_ALONE))
 
 
-def _end_case(factorial: Factorial, effect: Effect) -> dict[str, Any]:
-    """Return the columns that identify where an effect ends, without the factors over which it is averaged."""
-    places = factorial.places_at({**effect.within, effect.factor: effect.end})
+def _case_at(factorial: Factorial, effect: Effect, level: int) -> dict[str, Any]:
+    """Return the columns that identify one end of an effect, without the factors over which it is averaged."""
+    places = factorial.places_at({**effect.within, effect.factor: level})
     first_case, *other_cases = [factorial.layout.cells[place].columns for place in places]
     common_columns: dict[str, Any] = {}
     for key, value in first_case.items():

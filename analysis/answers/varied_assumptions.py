@@ -87,17 +87,30 @@ def _notes(varied: OverAssumptions) -> Iterator[Note]:
 
 def varied_rows(varied: OverAssumptions, case: Mapping[str, Any], measure: Measure) -> Iterator[NumberRow]:
     """Yield the rows of ``answer.csv``. `case` identifies the difference."""
-    noun, unit = measure.noun, NumberRow.change(case, measure, varied.effect, start="").unit
-    change = f"change in {noun}"
-    yield NumberRow(case, f"{change}, over sets of assumptions", unit, varied.effect, is_change=True)
-    for sign, name in (SURVIVAL_NOUNS if measure.is_survival else NOUNS).items():
-        quantity = f"share of sets of assumptions with a {name} in {noun}"
-        yield NumberRow(case, quantity, PERCENT, varied.share(sign), is_change=True)
+    noun, change = measure.noun, NumberRow.change(case, measure, varied.effect, start="")
+    words, name = change.quantity, f"{change.key}_over_assumptions"
+    yield change._replace(quantity=f"{words}, over sets of assumptions", estimate=varied.effect, key=name)
+    for sign, direction in (SURVIVAL_NOUNS if measure.is_survival else NOUNS).items():
+        quantity = f"share of sets of assumptions with a {direction} in {noun}"
+        key = f"{change.key}_{'rises' if sign > 0 else 'falls'}_share"
+        yield NumberRow(case, quantity, PERCENT, varied.share(sign), is_change=True, key=key)
     for ends in varied.tried:
         low, high = varied.ranges[ends.key]
         assumption = {**case, "assumption": ends.key, "deciding": ends in varied.deciding}
-        for value, estimate in ((low, ends.at_low), (high, ends.at_high)):
-            end = {**assumption, "assumed_value": value}
-            yield NumberRow(end, f"{change}, at one end of an assumption", unit, estimate, is_change=True)
-        quantity = f"{change}, at the high end minus at the low end"
-        yield NumberRow(assumption, quantity, unit, ends.difference, is_change=True)
+        at = {**case, "assumption": ends.key}
+        for end, value, estimate in (("low", low, ends.at_low), ("high", high, ends.at_high)):
+            yield change._replace(
+                case={**assumption, "assumed_value": value},
+                quantity=f"{words}, at one end of an assumption",
+                estimate=estimate,
+                key=name,
+                at={**at, "end": end},
+            )
+        yield change._replace(
+            case=assumption,
+            quantity=f"{words}, at the high end minus at the low end",
+            estimate=ends.difference,
+            key=name,
+            at={**at, "end": "high"},
+            versus={"end": "low"},
+        )

@@ -154,9 +154,11 @@ class RangeResults(Result):
         """Yield the quantity at both ends of each range, and the change between them."""
         for effect in sorted(self.effects, key=lambda effect: effect.key):
             low, high = (f"{setting_label(effect.key)}: {end}" for end in self.ends(effect))
-            yield NumberRow.level({"end_of_range": low}, self.measure, Estimate(effect.at_low))
-            yield NumberRow.level({"end_of_range": high}, self.measure, Estimate(effect.at_high))
-            yield NumberRow.change({"end_of_range": high}, self.measure, effect.change, low)
+            at_low, at_high = ({"range": effect.key, "end": end} for end in ("low", "high"))
+            for words, at, level in ((low, at_low, effect.at_low), (high, at_high, effect.at_high)):
+                yield NumberRow.level({"end_of_range": words}, self.measure, Estimate(level))._replace(at=at)
+            change = NumberRow.change({"end_of_range": high}, self.measure, effect.change, low, at_low)
+            yield change._replace(at=at_high)
 
     def summary(self) -> pd.DataFrame:
         """Return one row per range, the most important first.

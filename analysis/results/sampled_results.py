@@ -435,7 +435,7 @@ class SampledResults(ExperimentResults):
         """Yield the pooled effect on the primary outcome, or its sensitivity to each parameter."""
         for case, name, estimate in self.estimate_rows():
             unit = PERCENT if name == "effect" else "index"
-            yield NumberRow(case, self._measure, unit, estimate, MONITORING_ONLY)
+            yield NumberRow(case, self._measure, unit, estimate, MONITORING_ONLY, key=name)
 
     def plot(
         self, ax: Axes | None = None, *, plain: bool = False, paired: bool = False, kind: ChartKind = "auto"

@@ -144,7 +144,8 @@ class SensitivityResults(Result):
                 case | {"index": names[case["index"]]}, measure, estimate, measure.selection.baseline
             )
             unit = "share of variance" if self._is_sobol else row.unit
-            yield row._replace(quantity=f"sensitivity of {measure.noun}", unit=unit)
+            quantity = f"sensitivity of {measure.noun}"
+            yield row._replace(quantity=quantity, unit=unit, key=f"{row.key}_sensitivity", at=case)
 
     def plot(self, ax: Axes | None = None, *, plain: bool = False, paired: bool = False) -> ChartAxes:
         """Plot the indices of the strongest parameters with their intervals.

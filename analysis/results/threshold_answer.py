@@ -220,24 +220,28 @@ class ThresholdAnswer:
     def _number_rows(self, others: OtherOutcomes) -> Iterator[NumberRow]:
         label = label_of(self.search.setting)
         unit = PERCENT if label.is_percentage else label.unit
-        yield NumberRow({}, f"threshold of {label.text}", unit or "number", self.search.threshold.estimate)
+        threshold = self.search.threshold.estimate
+        yield NumberRow({}, f"threshold of {label.text}", unit or "number", threshold, key="threshold")
         yield from compared_rows(self._factorial)
         yield from table_numbers(self.search, self._experiment)
         yield from outcome_rows(self._experiment)
         yield from self._gap_rows()
         for factorial in map(self._experiment.factorial, others.column_names):
             row = NumberRow.level({}, factorial.measure, self._threshold.level(factorial))
-            yield row._replace(quantity=f"{row.quantity}, interpolated at the threshold")
+            yield row._replace(
+                quantity=f"{row.quantity}, interpolated at the threshold", at={"case": "threshold"}
+            )
 
     def _gap_rows(self) -> Iterator[NumberRow]:
         """Yield the target, and how far each case is from it. A baseline is not compared with a rival."""
         search, measure = self.search, self._factorial.measure
         target = NumberRow.level({}, measure, Estimate(search.goal))
-        yield target._replace(quantity=f"target for {measure.noun}")
+        yield target._replace(quantity=f"target for {measure.noun}", key="target")
+        versus = {"case": "target"}
         if search.rival is None:
             for row in level_rows(self._factorial):
-                yield NumberRow.gap(row.case, measure, search.gap_of(row.estimate), "the target")
+                yield NumberRow.gap(row.case, measure, search.gap_of(row.estimate), "the target", versus)
         else:
             for place, gap in zip(self._threshold.tested, search.gaps, strict=True):
                 case = self._factorial.layout.cells[place].columns
-                yield NumberRow.gap(case, measure, gap, search.subject(search.rival))
+                yield NumberRow.gap(case, measure, gap, search.subject(search.rival), versus)

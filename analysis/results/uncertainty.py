@@ -19,7 +19,7 @@ from analysis.answers.asking.experiment import Experiment
 from analysis.answers.comparison import Comparison
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_table import Bracket
-from analysis.answers.number_rows import PERCENT, POINTS, NumberRow
+from analysis.answers.number_rows import PERCENT, NumberRow
 from analysis.answers.other_outcomes import outcome_rows
 from analysis.answers.patterns import Pattern
 from analysis.answers.reproduction import Reproduction
@@ -32,6 +32,7 @@ from analysis.estimation.estimate_table import CONTRIBUTION, MONITORING_ONLY, OW
 from analysis.estimation.estimates import Estimate, rate
 from analysis.estimation.estimators import FEWEST_SETS, difference, level, set_draws
 from analysis.estimation.quantities import HOLDS
+from analysis.estimation.vocabulary import Measure
 from analysis.results.result import EstimateRow, Result
 from analysis.sensitivity.harm import (
     ENDINGS,
@@ -226,16 +227,20 @@ class Uncertainty(Result):
 
     def _numbers(self) -> Iterator[NumberRow]:
         """Yield each quantity's mean and median over all assumptions, the shares of harm and help, and the cases."""
-        medians = self.summary()["median"]
+        medians, table = self.summary()["median"], self._wording.table
         for _, name, estimate in self.estimate_rows():
             if name in SHARES_OF_SETS:
-                yield NumberRow({"statistic": "share"}, SHARES_OF_SETS[name], PERCENT, estimate)
+                words = SHARES_OF_SETS[name]
+                yield NumberRow({"statistic": "share"}, words, PERCENT, estimate, key=f"{name}_share", at={})
                 continue
-            quantity, baseline = ROWS[name].label.removesuffix(", points"), ROWS[name].baseline
-            for statistic, value in (("mean", estimate), ("median", Estimate(medians[name]))):
-                yield NumberRow(
-                    {"statistic": statistic}, quantity, POINTS if baseline else PERCENT, value, baseline
-                )
+            label, key, arm, baseline = ROWS[name]
+            measure = Measure.of(table, key, baseline)
+            at = {"framework": arm or table.points[0].framework}
+            mean = NumberRow.level({"statistic": "mean"}, measure, estimate)
+            mean = mean._replace(quantity=label.removesuffix(", points"), at=at)
+            yield mean
+            median = Estimate(medians[name])
+            yield mean._replace(case={"statistic": "median"}, estimate=median, key=f"{mean.key}_median")
         yield from outcome_rows(Experiment.of(self._wording))
         yield from self._comparison.cases.numbers()
 

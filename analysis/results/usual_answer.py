@@ -83,7 +83,8 @@ class RankingAnswer(UsualAnswer):
         for place in others:
             cell = survival.layout.cells[place]
             change = survival.simultaneous([place], [first], len(others))
-            yield NumberRow.change(cell.columns, survival.measure, change, ranking.label(FIRST_POINT))
+            start, versus = ranking.label(FIRST_POINT), survival.layout.cells[first].columns
+            yield NumberRow.change(cell.columns, survival.measure, change, start, versus)
         yield from table_numbers(ranking, experiment)
         for name in (ATTACKS, LESSER_VIOLATIONS, VIOLENCE, *KINDS):
             yield from level_rows(experiment.factorial(name))

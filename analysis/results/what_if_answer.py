@@ -73,7 +73,8 @@ class WhatIfAnswer:
                 change = changes[place]
                 if name in MAIN or change.is_known:
                     case = {**factorial.layout.cells[place].columns, "case": DIFFERENCE}
-                    yield NumberRow.change(case, factorial.measure, change, start=BEFORE)
+                    row = NumberRow.change(case, factorial.measure, change, BEFORE, {"case": BEFORE})
+                    yield row._replace(at=case | {"case": AFTER})
         survival = self.general.factorial
         between_frameworks = [
             effect for effect in survival.from_references() if effect.factor not in survival.compared_factors

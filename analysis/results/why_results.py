@@ -123,19 +123,20 @@ class WhyResults(Result):
     def _rows(self) -> Iterator[NumberRow]:
         """Yield both levels, their change and the share of the effect that is removed, for each row of the table."""
         measure = self.effects.measure
+        start, end = {"case": "before"}, {"case": "after"}
         for key, measured in self.changes.items():
             before, after, effect, share = measured
-            switch = {"mechanisms": label_of_switch(key)}
-            case_before = switch | {"case": "before"}
-            case_after = switch | {"case": "after"}
-            yield NumberRow.level(case_before, measure, before)
-            yield NumberRow.level(case_after, measure, after)
-            change = NumberRow.change(case_after, measure, effect, "before")
-            yield change._replace(unit=PERCENT) if self.effects.is_relative else change
+            switch, at = {"mechanisms": label_of_switch(key)}, {"without": key}
+            for case, level in ((start, before), (end, after)):
+                yield NumberRow.level(switch | case, measure, level)._replace(at=at | case)
+            change = NumberRow.change(switch | end, measure, effect, "before", start)._replace(at=at | end)
+            relative = change._replace(unit=PERCENT, key=f"{change.key}_relative_change")
+            yield relative if self.effects.is_relative else change
             if self._starts_from_rare_level:
-                yield change._replace(unit=PERCENT, estimate=_rough_ratio(measured))
+                yield relative._replace(estimate=_rough_ratio(measured))
             if share.is_known:
-                yield NumberRow(switch, "share of the effect that is removed", PERCENT, share)
+                words = "share of the effect that is removed"
+                yield NumberRow(switch, words, PERCENT, share, key="share_removed", at=at)
 
     def plot(self, ax: Axes | None = None) -> ChartAxes:
         """Plot the effect without each mechanism, against a line for the whole effect, and return the axes."""

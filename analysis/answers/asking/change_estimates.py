@@ -130,14 +130,29 @@ class ChangeEstimates:
 
     def numbers(self, conditions: Sequence[str]) -> Iterator[NumberRow]:
         """Yield the main result, and how far each change moves it. `conditions` are the changes in words."""
-        yield NumberRow({"case": BEFORE}, self.name.removeprefix("the "), POINTS, self.before)
-        for condition, move in zip(conditions, self.moves, strict=True):
+        (point, _), (other_point, baseline) = self.answer_arms
+        points = self.facts.table.points
+        framework = {"framework": points[point].framework}
+        yield NumberRow(
+            case={"case": BEFORE},
+            quantity=self.name.removeprefix("the "),
+            unit=POINTS,
+            estimate=self.before,
+            key="contribution" if baseline else "survival",
+            at=framework | {"case": BEFORE},
+            versus=None if baseline else {"framework": points[other_point].framework},
+        )
+        for condition, settings, move in zip(conditions, self.changes, self.moves, strict=True):
+            change = " ".join(f"{key} {value}" for key, value in settings.items())
             yield NumberRow(
                 case={"case": condition},
                 quantity=f"change in {self.name}",
                 unit=POINTS,
                 estimate=move.corrected(len(conditions)).monte_carlo,
                 compared_with=BEFORE,
+                key="contribution" if baseline else "survival_difference",
+                at=framework | {"case": change if self.changes[1:] else AFTER},
+                versus={"case": BEFORE},
             )
 
 

@@ -115,7 +115,8 @@ class SharedAgreements:
         """Return the row of ``answer.csv`` for a quantity's change in these talks."""
         restricted = self.restricted(factorial)
         [row] = effect_rows(restricted, [self.pair.effect(restricted, comparisons)])
-        return row._replace(quantity=f"{row.quantity}, in the talks that agree in both cases")
+        quantity = f"{row.quantity}, in the talks that agree in both cases"
+        return row._replace(quantity=quantity, key=f"{row.key}_if_both_agree")
 
     def count_changed(self, *columns: str) -> int:
         """Count the talks in which any of some columns differs between the two cases."""

@@ -227,9 +227,9 @@ class TalksResults(ExperimentResults):
         for case, name, estimate in self.estimate_rows():
             quantity, _, unit = COLUMNS[name].rpartition(", ")
             if unit == PERCENT:
-                yield NumberRow(case, quantity, PERCENT, estimate)
+                yield NumberRow(case, quantity, PERCENT, estimate, key=name)
             else:
-                yield NumberRow(case, quantity, POINTS, estimate, "talks without any guarantee")
+                yield NumberRow(case, quantity, POINTS, estimate, "talks without any guarantee", key=name)
         yield from answer.numbers()
 
     def _usual_plot(self, ax: Axes | None) -> Axes:

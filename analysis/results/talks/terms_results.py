@@ -106,10 +106,12 @@ class TermsResults(QuantityResults):
         for pair in terms.pairs:
             shared = terms.shared(pair)
             [row] = effect_rows(terms.agreement, [terms.effect(terms.agreement, pair)])
-            counts = {"talks that agree in both cases": shared.count}
-            counts["talks that agree in both cases, on other terms"] = shared.with_other_terms
-            for name, count in counts.items():
-                yield row._replace(quantity=name, unit="number", estimate=Estimate(count))
+            counts = (
+                ("both_agree", "talks that agree in both cases", shared.count),
+                ("other_terms", "talks that agree in both cases, on other terms", shared.with_other_terms),
+            )
+            for key, name, count in counts:
+                yield row._replace(quantity=name, unit="number", estimate=Estimate(count), key=key)
             for factorial in other_shares:
                 yield shared.change_row(factorial, terms.trade_comparisons)
 
