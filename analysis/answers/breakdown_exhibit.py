@@ -14,8 +14,8 @@ from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_notes import exhibit_of
 from analysis.answers.exhibit_table import Column, ExhibitTable, Row
 from analysis.answers.patterns import Pattern, change_line, in_brackets, parts_line
-from analysis.estimation.effects.factorial import Effect, Factorial, Place, evenly_chosen
 from analysis.estimation.estimate_table import UKRAINE_ALONE
+from analysis.estimation.factorial import Effect, Factorial, Place, evenly_chosen
 from analysis.estimation.reported import NOTHING, Estimate
 from analysis.estimation.verdicts import Difference
 from analysis.wording.notes import ADVICE, Note, Rank

@@ -8,8 +8,8 @@ from typing import NamedTuple
 
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.number_rows import Case, NumberRow
-from analysis.estimation.effects.factorial import Effect, Factorial, Place
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.factorial import Effect, Factorial, Place
 from analysis.estimation.reported import NOTHING, Estimate
 from analysis.estimation.verdicts import Difference
 

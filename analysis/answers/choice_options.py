@@ -8,8 +8,8 @@ from functools import cached_property
 from string import ascii_uppercase
 
 from analysis.answers.asking.experiment import Experiment
-from analysis.estimation.effects.factorial import Factorial, Place
 from analysis.estimation.estimates import Estimate
+from analysis.estimation.factorial import Factorial, Place
 from analysis.estimation.goal import Goal, Limit
 from analysis.estimation.verdicts import Difference
 from analysis.wording.number_format import NumberFormat

@@ -17,8 +17,8 @@ from analysis.answers.exhibit_table import ExhibitTable, Row, StackedTable
 from analysis.answers.other_outcomes import CasePair, OtherOutcomes, has_other_outcomes, largest_movements
 from analysis.answers.patterns import AVERAGED, Pattern, change_line
 from analysis.answers.stated_effects import MOST_LINES, stated_effects
-from analysis.estimation.effects.factorial import Effect, Factorial, Place, evenly_chosen
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.factorial import Effect, Factorial, Place, evenly_chosen
 from analysis.estimation.quantities import RELATIVE_QUANTITIES
 from analysis.estimation.quantity_names import PROCEDURES
 from analysis.estimation.verdicts import Difference

@@ -7,8 +7,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, NamedTuple, Self
 
 from analysis.wording.notes import ADVICE, CONCESSIONS, Note, Rank
-from analysis.wording.terminal import labelled_text, line_text, story_text
-from environment.support.formatting import aligned, filled
+from packaging_support.names import load_module
 
 if TYPE_CHECKING:
     from analysis.answers.number_rows import NumberRow
@@ -115,18 +114,8 @@ class Exhibit:
 
     def text(self, everything: bool = False) -> str:
         """Return the exhibit as plain text, followed by its story and advice and, with `everything`, its method."""
-        blocks = [
-            filled(self.question),
-            labelled_text(self.above()),
-            *(aligned(heads, rows) for heads, *rows in self.tables),
-            labelled_text(self.below()),
-            story_text(self.story),
-            "\n".join(map(line_text, self.advice)),
-        ]
-        if everything and self.method:
-            items = (filled(line, first="- ", rest="  ") for line in self.method)
-            blocks.append("\n".join([f"{METHOD}:", *items]))
-        return "\n\n".join(block for block in blocks if block)
+        text: str = load_module("analysis.formats.terminal").exhibit_text(self, everything)
+        return text
 
     @property
     def paragraph(self) -> str:

@@ -13,7 +13,7 @@ from analysis.answers.study_facts import ASSUMPTION_SETS
 from analysis.answers.study_notes import StudyNotes
 from analysis.answers.without_effect import as_simulated
 from analysis.estimation.arms import YEAR
-from analysis.estimation.effects.factorial import Factorial
+from analysis.estimation.factorial import Factorial
 from analysis.estimation.quantities import WAR
 from analysis.estimation.reported import FEWEST_RUNS_WITH_EVENTS, Estimate
 from analysis.estimation.verdicts import is_change

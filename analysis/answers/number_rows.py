@@ -7,8 +7,8 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from analysis.estimation.arms import YEAR
-from analysis.estimation.effects.factorial import Effect, Factorial
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.factorial import Effect, Factorial
 from analysis.estimation.quantities import HOLDS, LASTS, RELATIVE_QUANTITIES
 from analysis.estimation.quantity_names import name_of
 from analysis.estimation.reported import Estimate

@@ -10,7 +10,7 @@ from typing import NamedTuple, Protocol
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.exhibit_table import Column
 from analysis.answers.number_rows import NumberRow, change_rows, level_rows
-from analysis.estimation.effects.factorial import Effect, Factorial, Place
+from analysis.estimation.factorial import Effect, Factorial, Place
 from analysis.estimation.quantities import RISKS
 from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import Difference

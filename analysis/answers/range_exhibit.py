@@ -15,8 +15,8 @@ from analysis.answers.exhibit_table import ExhibitTable, Row
 from analysis.answers.patterns import change_line, ranking_line
 from analysis.answers.stated_effects import MOST_LINES
 from analysis.charts.case_rows import Case
-from analysis.estimation.effects.factorial import Factorial
 from analysis.estimation.estimate_table import OWN
+from analysis.estimation.factorial import Factorial
 from analysis.estimation.range_effects import FEWEST_RUNS, MOST_RANGES, RangeEffect
 from analysis.estimation.verdicts import Difference
 from analysis.wording.notes import Note, Rank

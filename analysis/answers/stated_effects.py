@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from itertools import chain, zip_longest
 
-from analysis.estimation.effects.factorial import Effect, Factorial, extremes
+from analysis.estimation.factorial import Effect, Factorial, extremes
 
 MOST_LINES = 4
 

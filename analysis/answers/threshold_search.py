@@ -11,8 +11,8 @@ from analysis.answers.asking.old_values import has_current_default
 from analysis.answers.main_table import MainTable, QuantityColumn
 from analysis.answers.study_facts import TableLine
 from analysis.answers.without_effect import why_unused
-from analysis.estimation.effects.reach import REACHED, Threshold, find_threshold
 from analysis.estimation.estimate_table import OWN
+from analysis.estimation.reach import REACHED, Threshold, find_threshold
 from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import Measure
 from analysis.wording.notes import Note, Rank

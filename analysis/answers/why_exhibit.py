@@ -17,7 +17,7 @@ from analysis.answers.exhibit_table import UNCLEAR, Bracket, Column, ExhibitTabl
 from analysis.answers.other_outcomes import OtherOutcomes
 from analysis.answers.patterns import Pattern, change_line
 from analysis.charts.case_rows import REFERENCE
-from analysis.estimation.effects.mechanisms import (
+from analysis.estimation.mechanisms import (
     DETERRENCE,
     MORE_RUNS,
     NONE,

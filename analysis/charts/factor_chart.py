@@ -12,7 +12,7 @@ import numpy as np
 
 from analysis.charts.case_rows import Differences
 from analysis.charts.colours import BLACK
-from analysis.estimation.effects.factorial import Factor, Levels, Place, evenly_chosen
+from analysis.estimation.factorial import Factor, Levels, Place, evenly_chosen
 from analysis.estimation.reported import NOTHING, Estimate
 from analysis.wording.labels import RELIABILITY
 from environment.support.formatting import unrounded

@@ -25,8 +25,8 @@ from analysis.charts.colours import BLACK, GREY, SPARE, Colour
 from analysis.charts.factor_chart import MARKERS, FactorChart, split_source
 from analysis.charts.frame import BASELINE_LINES, in_percent, label_ends, plain
 from analysis.charts.heading import COLUMN_WIDTH, WIDTH, add_heading, heading_height
-from analysis.estimation.effects.factorial import MOST_CASES, Levels, Place, evenly_chosen
 from analysis.estimation.estimate_table import UKRAINE_ALONE
+from analysis.estimation.factorial import MOST_CASES, Levels, Place, evenly_chosen
 from analysis.estimation.reported import NOTHING
 from analysis.wording.phrases import capital
 from environment.support.formatting import unrounded

@@ -33,7 +33,7 @@ def draw_front(
     Parameters
     ----------
     table
-        Rows as `analysis.estimation.effects.front.pareto_front` gives them.
+        Rows as `analysis.estimation.front.pareto_front` gives them.
     caption
         The text below the figure, such as the number of runs, the kind of interval and the seed.
     names

@@ -14,7 +14,7 @@ from analysis.charts.factor_chart import FactorChart
 from analysis.charts.factor_drawing import tick_label
 from analysis.charts.frame import in_percent, plain
 from analysis.charts.heading import COLUMN_WIDTH, WIDTH, add_heading, heading_height
-from analysis.estimation.effects.factorial import evenly_chosen
+from analysis.estimation.factorial import evenly_chosen
 from analysis.estimation.reported import NOTHING
 from analysis.wording.phrases import capital
 

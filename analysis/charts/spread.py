@@ -11,8 +11,8 @@ from matplotlib.ticker import LogLocator, StrMethodFormatter
 
 from analysis.charts.colours import Colour
 from analysis.charts.frame import POINT, arm_lines, caption_below, house_style, in_percent, plain, rendered
-from analysis.estimation.effects.spread import NotableRun, empirical_distribution
 from analysis.estimation.estimates import Floats
+from analysis.estimation.spread import NotableRun, empirical_distribution
 from environment.support.formatting import fixed, listed
 
 WIDTH, HEIGHT = 7.4, 3.9

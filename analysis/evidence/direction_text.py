@@ -21,7 +21,7 @@ from analysis.evidence.signs import (
     UNCLEAR,
     WRONG,
 )
-from analysis.wording.tables import text_table
+from analysis.formats.tables import text_table
 from environment.support.formatting import estimated
 from experiments.settings.plain_names import CALIBRATED
 

@@ -23,7 +23,7 @@ from analysis.evidence.prediction import (
     baseline_of,
     case_of,
 )
-from analysis.wording.tables import text_table
+from analysis.formats.tables import text_table
 from environment.support.formatting import listed
 
 GOOD_FAITH, BAD_FAITH = INTENTS

@@ -10,11 +10,11 @@ from analysis.answers.breakdown_exhibit import BreakdownExhibit
 from analysis.answers.exhibit import Exhibit
 from analysis.charts.case_rows import Differences
 from analysis.charts.factor_chart import FactorChart
-from analysis.estimation.effects.factorial import DesignCell, Factor, Layout, Place
+from analysis.estimation.factorial import DesignCell, Factor, Layout, Place
 from analysis.estimation.reported import NOTHING, Estimate
+from analysis.formats.tables import Table, text_table
 from analysis.results.plots.quantity_chart import ChartKind
 from analysis.results.quantity_results import QuantityResults
-from analysis.wording.tables import Table, text_table
 
 MOST_COLUMNS = 4
 """The cases for which ``answer.csv`` has the differences between parts."""

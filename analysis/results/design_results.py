@@ -15,11 +15,11 @@ from analysis.answers.choice_options import ReportedOptions
 from analysis.answers.reproduction import STUDY_FILE, Reproduction
 from analysis.estimation.choice_over_sets import ChoiceOverSets
 from analysis.estimation.goal import Goal
+from analysis.formats.tables import Table, caption_text
 from analysis.results.result import EstimateRow, Result
 from analysis.results.study_results import Results
 from analysis.storage.assumption_runs import FEWEST_SETS
 from analysis.wording.notes import ADVICE, Note
-from analysis.wording.tables import Table, caption_text
 from environment.frameworks.framework import Framework, to_mapping
 from environment.support.platforms import shell_join
 from experiments.designs.option_studies import design_again, single_option

@@ -15,13 +15,13 @@ from analysis.answers.asking.replayed import Sources, offering_same_days, with_a
 from analysis.answers.exhibit import Exhibit
 from analysis.estimation.chosen_quantity import chosen_quantity
 from analysis.estimation.event_counts import count
+from analysis.formats.tables import Table
 from analysis.results.plots.quantity_chart import ChartKind
 from analysis.results.quantity_results import QuantityResults
 from analysis.results.question import Answering, Asked, QuantityQuestion
 from analysis.results.result import Result
 from analysis.results.several_quantities import answer_about
 from analysis.results.study_quantities import study_answer
-from analysis.wording.tables import Table
 from environment.errors import BadInput, CeasefireError
 from experiments.designs.asked_question import checked_question
 from experiments.designs.study import (

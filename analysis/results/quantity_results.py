@@ -23,6 +23,8 @@ from analysis.charts.axes import ChartAxes, is_divisible
 from analysis.charts.case_rows import Differences
 from analysis.charts.factor_chart import FactorChart
 from analysis.estimation.vocabulary import Selection
+from analysis.formats.table_files import csv_text
+from analysis.formats.tables import Table, caption_text
 from analysis.results.exports.quantity_rows import effects_frame, number_rows
 from analysis.results.plots.chart_notes import (
     caption_notes,
@@ -38,8 +40,6 @@ from analysis.results.quantity_subject import QuantitySubject
 from analysis.results.result import EstimateRow, Result
 from analysis.wording.assumptions import assuming
 from analysis.wording.notes import COST_NOTE
-from analysis.wording.table_files import csv_text
-from analysis.wording.tables import Table, caption_text
 from environment.errors import BadInput
 from environment.support.formatting import listed
 

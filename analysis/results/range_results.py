@@ -19,9 +19,9 @@ from analysis.answers.study_notes import StudyNotes
 from analysis.answers.tidy import MAIN, factors, selections
 from analysis.charts.case_rows import Case, End
 from analysis.charts.colours import GREY, Colour
-from analysis.estimation.effects.factorial import Factorial
 from analysis.estimation.estimate_table import UKRAINE_ALONE, NotRecorded
 from analysis.estimation.estimates import Estimate
+from analysis.estimation.factorial import Factorial
 from analysis.estimation.quantities import WAR
 from analysis.estimation.range_effects import RangeEffect, range_effects
 from analysis.estimation.verdicts import Verdict

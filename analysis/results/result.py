@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, Self
 
 from analysis.answers.exhibit import Exhibit
 from analysis.charts.axes import RESIZABLE, ChartAxes, title_of
-from analysis.results.exports.notebook import notebook_html
+from analysis.formats.notebook import notebook_html
 from analysis.wording.notes import USUAL_LIMITS
 from environment.support.formatting import significant
 from environment.support.plain_values import plain
@@ -25,9 +25,9 @@ if TYPE_CHECKING:
 
     from analysis.answers.reproduction import Reproduction
     from analysis.estimation.estimates import Estimate
+    from analysis.formats.memo import MemoEntry
+    from analysis.formats.tables import Table
     from analysis.results.exports.call import RecordedCall
-    from analysis.results.exports.memo import MemoEntry
-    from analysis.wording.tables import Table
 
 
 class EstimateRow(NamedTuple):
@@ -167,19 +167,19 @@ class Result(ABC):
         >>> ceasefire.compare(runs=8, days=30, workers=1).memo(folder / "plan.docx").name
         'plan.docx'
         """
-        from analysis.results.exports.memo import write_memo
+        from analysis.formats.memo import write_memo
 
         return write_memo(self.memo_content, path)
 
     def memo_content(self) -> bytes:
         """Return the Word file that `memo` writes."""
-        from analysis.results.exports.memo import memo_content
+        from analysis.formats.memo import memo_content
 
         return memo_content([self.memo_entry()])
 
     def memo_entry(self) -> MemoEntry:
         """Return what a memo takes from this result."""
-        from analysis.results.exports.memo import MemoEntry
+        from analysis.formats.memo import MemoEntry
 
         answer = self._with_title_and_origin(self._memo_answer())
         return MemoEntry(answer, self.plot, self._reproduction(), self.limits)
@@ -228,7 +228,7 @@ class Result(ABC):
 
     def paper_table(self) -> Table:
         """Return the table that `to_latex` and `to_markdown` render: that of the answer, or else the tidy one."""
-        from analysis.wording.tables import text_table
+        from analysis.formats.tables import text_table
 
         answer = self._memo_answer()
         if not answer.rows:
@@ -253,7 +253,7 @@ class Result(ABC):
         >>> ceasefire.compare(runs=8, days=30, workers=1).to_dict()["tidy"][0]["quantity"]
         'survival'
         """
-        from analysis.wording.tables import json_rows
+        from analysis.formats.tables import json_rows
 
         answer = self.displayed()
         words = {"question": answer.question, "answer": answer.paragraph, "notes": answer.notes}
@@ -278,7 +278,7 @@ class Result(ABC):
 
     def export_files(self) -> dict[str, bytes]:
         """Return the tidy table as CSV and the files of the chart, by name."""
-        from analysis.wording.table_files import csv_text
+        from analysis.formats.table_files import csv_text
 
         return {f"{self.file_stem}.csv": csv_text(self.tidy()).encode(), **self.figure_files()}
 

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 import pandas as pd
 
 from analysis.estimation.chosen_quantity import chosen_quantity
-from analysis.estimation.effects.deterrence import effect_file
+from analysis.estimation.deterrence import effect_file
 from analysis.estimation.point_columns import with_cells, with_parameters
 from analysis.results.quantity_results import QuantityResults
 from analysis.results.sensitivity_results import INDICES, SensitivityResults

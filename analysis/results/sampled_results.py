@@ -20,12 +20,13 @@ from analysis.answers.reproduction import Reproduction
 from analysis.answers.tidy import unpacked
 from analysis.charts.factor_chart import FactorChart
 from analysis.charts.factor_drawing import plot_chart
-from analysis.estimation.effects.factorial import Factor
 from analysis.estimation.estimate_table import MONITORING_ONLY
 from analysis.estimation.estimates import FEWEST_CHANGED_RUNS, Estimate
 from analysis.estimation.event_counts import Count, Ratio
+from analysis.estimation.factorial import Factor
 from analysis.estimation.own_quantity import OwnQuantity
 from analysis.estimation.point_columns import places
+from analysis.formats.tables import Table, caption_text
 from analysis.results.experiment_results import ExperimentResults
 from analysis.results.plots.quantity_chart import ChartKind
 from analysis.results.quantity_results import QuantityResults
@@ -54,7 +55,6 @@ from analysis.wording.notes import Note, Rank
 from analysis.wording.number_format import PERCENT, NumberFormat
 from analysis.wording.phrases import capital
 from analysis.wording.setting_words import setting_label, setting_name
-from analysis.wording.tables import Table, caption_text
 from environment.errors import BadInput
 from environment.support.user_files import user_path
 from experiments.designs.sampling import OVER_SETS

@@ -17,9 +17,10 @@ from analysis.answers.patterns import in_brackets, ranking_line
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.stated_effects import MOST_LINES
 from analysis.charts.factor_chart import FactorChart
-from analysis.estimation.effects.factorial import Factor
 from analysis.estimation.estimates import Estimate
+from analysis.estimation.factorial import Factor
 from analysis.estimation.vocabulary import Measure
+from analysis.formats.tables import Table, caption_text, text_table
 from analysis.results.result import EstimateRow, Result
 from analysis.sensitivity.any_quantity import ParameterRanking, Status, stored_rankings
 from analysis.sensitivity.drivers import WIDEST_INTERVAL
@@ -35,7 +36,6 @@ from analysis.wording.number_format import NumberFormat
 from analysis.wording.phrases import capital
 from analysis.wording.rests_on import rests_on
 from analysis.wording.setting_words import setting_label, setting_name
-from analysis.wording.tables import Table, caption_text, text_table
 from environment.support.formatting import listed
 from experiments.storage.old_formats import origin_of
 

@@ -16,6 +16,7 @@ from analysis.answers.exhibit_table import StackedTable
 from analysis.answers.number_rows import NumberRow
 from analysis.answers.reproduction import Reproduction
 from analysis.estimation.vocabulary import Selection
+from analysis.formats.tables import Table, caption_text
 from analysis.results.plots.chart_notes import caption_notes, interval_key, runs_note, shared_warnings
 from analysis.results.plots.factor_tables import (
     side_by_side,
@@ -26,7 +27,6 @@ from analysis.results.result import EstimateRow
 from analysis.wording.assumptions import assuming, assuming_briefly
 from analysis.wording.notes import unit_notes
 from analysis.wording.phrases import OVER_SETS
-from analysis.wording.tables import Table, caption_text
 from environment.errors import BadInput
 from environment.support.formatting import listed
 

@@ -21,16 +21,17 @@ from analysis.answers.threshold_search import ThresholdSearch
 from analysis.answers.tidy import factors, selections, unpacked
 from analysis.answers.totals import explain_total
 from analysis.charts.picture import Picture as Picture
-from analysis.estimation.effects.deterrence import as_improvements
-from analysis.estimation.effects.panel import MOST_JOINT
+from analysis.estimation.deterrence import as_improvements
 from analysis.estimation.estimate_table import CHANGES, FIRST_CASE, UKRAINE_ALONE
 from analysis.estimation.estimates import CONFIDENCE, Estimate
+from analysis.estimation.panel import MOST_JOINT
 from analysis.estimation.quantities import RELATIVE_QUANTITIES
 from analysis.estimation.survival.curves import (
     incidence_by_arm,
     survival_by_arm,
 )
 from analysis.estimation.vocabulary import Selection, look_up, vocabulary
+from analysis.formats.tables import caption_text
 from analysis.results.experiment_results import ExperimentResults
 from analysis.results.exports.chosen_columns import with_estimates
 from analysis.results.exports.run_table import run_table
@@ -43,7 +44,6 @@ from analysis.results.usual_answer import RankingAnswer, UsualAnswer
 from analysis.storage.results_folder import open_results
 from analysis.wording.limits import failure_notes
 from analysis.wording.notes import NO_FORECAST
-from analysis.wording.tables import caption_text
 from environment.errors import BadInput, CeasefireError, nearest, notice
 from environment.support.plain_values import plain_arguments, whole_number
 from environment.support.user_files import user_path

@@ -20,8 +20,8 @@ from analysis.answers.number_rows import PERCENT, NumberRow, compared_rows, leve
 from analysis.answers.other_outcomes import CasePair, HasLevel, OtherOutcomes, outcome_rows
 from analysis.answers.patterns import Pattern
 from analysis.answers.threshold_search import ThresholdSearch
-from analysis.estimation.effects.factorial import Factorial, Place
-from analysis.estimation.effects.reach import REACHED, TOO_FEW, TWICE, UNCLEAR
+from analysis.estimation.factorial import Factorial, Place
+from analysis.estimation.reach import REACHED, TOO_FEW, TWICE, UNCLEAR
 from analysis.estimation.reported import NOTHING, Estimate
 from analysis.estimation.verdicts import Difference, Verdict
 from analysis.results.usual_answer import table_numbers

@@ -18,12 +18,12 @@ from analysis.charts.axes import ChartAxes, axes_or_new
 from analysis.estimation.arms import blocks_of
 from analysis.estimation.estimate_table import OWN
 from analysis.estimation.estimates import Estimate, share_estimate
+from analysis.formats.terminal import story_text
 from analysis.one_run.explanation import explain_ending
 from analysis.one_run.history import CeasefireHistory, simulate_comparison, simulate_history
 from analysis.one_run.summary import ending_sentence, story_lines
 from analysis.results.result import EstimateRow, Result
 from analysis.wording.notes import ADJUSTED, NO_FORECAST, Note
-from analysis.wording.terminal import story_text
 from environment.errors import BadInput, CeasefireError
 from environment.support.formatting import BARE, between, counted, format_percent, format_points
 from environment.support.spellings import CLASS_REFERENCE

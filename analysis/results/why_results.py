@@ -12,7 +12,7 @@ from analysis.answers.reproduction import Reproduction
 from analysis.answers.why_exhibit import LABELS, SwitchedEffects, label_of_switch
 from analysis.charts.case_rows import Case
 from analysis.charts.colours import BLACK, GREY, Colour
-from analysis.estimation.effects.mechanisms import (
+from analysis.estimation.mechanisms import (
     DETERRENCE,
     NONE,
     MeasuredEffect,

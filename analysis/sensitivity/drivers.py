@@ -11,11 +11,11 @@ import pandas as pd
 
 from analysis.estimation.estimates import CONFIDENCE
 from analysis.estimation.reported import ROUNDING_ERROR, is_same
+from analysis.formats.tables import Table
 from analysis.sensitivity.indices import LEAST_ROWS, SobolIndices, reportable, sobol_indices
 from analysis.sensitivity.morris import elementary, screening
 from analysis.sensitivity.outputs import EFFECT, FALL, QUANTITIES, Outputs, grid_text
 from analysis.wording.setting_words import setting_label
-from analysis.wording.tables import Table
 from environment.support.formatting import estimated
 
 if TYPE_CHECKING:

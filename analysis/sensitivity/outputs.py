@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from analysis.estimation.effects.deterrence import DIRECT_WAR
+from analysis.estimation.deterrence import DIRECT_WAR
 from analysis.estimation.residuals import adjusted_outcome
 from analysis.wording.labels import labelled_value
 from environment.errors import RunFailed

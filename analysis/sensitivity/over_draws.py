@@ -15,7 +15,7 @@ import numpy as np
 import pandas as pd
 
 from analysis.estimation.arms import BLOCK_COLUMN
-from analysis.estimation.effects.deterrence import effect_rows
+from analysis.estimation.deterrence import effect_rows
 from analysis.estimation.estimates import (
     CONFIDENCE,
     NOTHING,

@@ -12,10 +12,10 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from analysis.estimation.effects.contrasts import p_values
-from analysis.estimation.effects.panel import Panel, build_panel, estimate_columns, matched, paired_estimates
+from analysis.estimation.contrasts import p_values
 from analysis.estimation.estimate_table import EstimateTable
 from analysis.estimation.outcome_estimates import OutcomeEstimates
+from analysis.estimation.panel import Panel, build_panel, estimate_columns, matched, paired_estimates
 from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import SMALL_RELATIVE, is_change
 from analysis.wording.labels import ZERO_BASELINE

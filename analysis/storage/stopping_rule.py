@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 import pandas as pd
 
-from analysis.estimation.effects.deterrence import effect_rows
+from analysis.estimation.deterrence import effect_rows
 from analysis.storage.results_folder import run_columns
 from experiments.designs.study import Study
 

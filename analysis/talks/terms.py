@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.asking.shared_agreements import PointPair, SharedAgreements
-from analysis.estimation.effects.factorial import Effect, Factorial, moved
+from analysis.estimation.factorial import Effect, Factorial, moved
 from analysis.estimation.talks_quantities import AGREED, NO_DEAL, option_key
 from analysis.talks.answer import standalone_label
 from environment.talks.packages import PARTIES, RUSSIA, UKRAINE, Issue, Option, issues

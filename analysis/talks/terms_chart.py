@@ -23,7 +23,7 @@ from environment.support.formatting import format_points
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
-    from analysis.estimation.effects.factorial import Place
+    from analysis.estimation.factorial import Place
     from environment.talks.packages import Issue
 
 FROM_UKRAINE_TO_RUSSIA = LinearSegmentedColormap.from_list(

@@ -16,7 +16,7 @@ from analysis.answers.exhibit_table import ExhibitTable, Row
 from analysis.answers.other_outcomes import MOST_LINES
 from analysis.answers.patterns import Pattern, change_line, in_brackets
 from analysis.charts.case_rows import REFERENCE, Differences
-from analysis.estimation.effects.factorial import Effect, Factorial, Place, evenly_chosen
+from analysis.estimation.factorial import Effect, Factorial, Place, evenly_chosen
 from analysis.estimation.reported import NOTHING
 from analysis.estimation.talks_quantities import issue_key
 from analysis.estimation.verdicts import Difference

@@ -10,7 +10,6 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from analysis.documents.stored_answer.answer_files import store_answer
 from analysis.estimation.choice import (
     MOST_CLOSE,
     MOST_STEPS,
@@ -23,6 +22,7 @@ from analysis.estimation.choice import (
 from analysis.estimation.estimate_table import OWN, EstimateTable
 from analysis.estimation.goal import BLOCK, OPTION, Goal
 from analysis.results.design_results import DesignResult
+from analysis.results.exports.answer_files import store_answer
 from analysis.results.study_results import Results
 from analysis.storage.assumption_runs import step_table
 from analysis.storage.results_folder import open_unchecked

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from pathlib import Path
 
-from analysis.results.exports.memo import memo_content, write_memo
+from analysis.formats.memo import memo_content, write_memo
 from analysis.results.opening import open_result
 from analysis.results.result import Result
 from ceasefire.api.errors import names_arguments

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.without_effect import announce_unused_settings, simulated_settings
 from analysis.charts.axes import ChartAxes, axes_or_new
+from analysis.formats.terminal import story_text
 from analysis.one_run.explanation import Explanation, explain_ending
 from analysis.one_run.history import CeasefireHistory, Engine, simulate_comparison
 from analysis.one_run.summary import (
@@ -25,7 +26,6 @@ from analysis.results.exports.call import records_call
 from analysis.results.result import EstimateRow, Result
 from analysis.wording.limits import announce_warnings, scenario_caveats
 from analysis.wording.setting_words import setup_lines
-from analysis.wording.terminal import story_text
 from ceasefire.api.errors import names_arguments
 from environment.errors import BadInput, nearest
 from environment.frameworks.names import PLAN

@@ -184,7 +184,7 @@ class TalksSweep:
 
     def store(self, results: TalksResults) -> None:
         """Finish the locked folder with the answer of its negotiations."""
-        from analysis.documents.stored_answer.answer_files import store_answer
+        from analysis.results.exports.answer_files import store_answer
 
         store_answer(self._folder, results, self._execution.figures)
 

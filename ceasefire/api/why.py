@@ -1,6 +1,6 @@
 """Explain an effect: run its cases again without each of the model's mechanisms, as an ordinary stored study.
 
-The mechanisms are listed in ``analysis/estimation/effects/mechanisms.toml``. Storing a study with its answer needs
+The mechanisms are listed in ``analysis/estimation/mechanisms.toml``. Storing a study with its answer needs
 `Results`, so the method ``why`` loads this module at run time.
 """
 
@@ -15,13 +15,13 @@ from analysis.answers.asking.chosen_cases import with_cases
 from analysis.answers.asking.leading_effect import CaseArm, LeadingEffect
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.why_exhibit import SwitchedEffects, effect_exhibit, label_of_switch
-from analysis.documents.stored_answer.answer_files import store_answer
 from analysis.estimation.chosen_quantity import chosen_quantity, undeclared_outcomes
-from analysis.estimation.effects.mechanisms import DETERRENCE, NONE, Mechanism, attribute, mechanisms
 from analysis.estimation.estimate_table import OWN, EstimateTable
 from analysis.estimation.event_counts import as_list
+from analysis.estimation.mechanisms import DETERRENCE, NONE, Mechanism, attribute, mechanisms
 from analysis.estimation.quantity_names import released_name
 from analysis.results.changes import ChangeResults
+from analysis.results.exports.answer_files import store_answer
 from analysis.results.study_results import Results
 from analysis.results.why_results import WhyResults
 from analysis.storage.replays import groups_of

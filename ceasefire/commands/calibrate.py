@@ -22,7 +22,7 @@ def calibrate_command(
     """Calibrate and print the result. The parameters are the options of ``ceasefire calibrate``."""
     output = Output(form, out)
     check_installed("calibration needs emcee and scikit-learn", "calibration", "emcee", "sklearn")
-    from analysis.wording.table_files import with_copies
+    from analysis.formats.table_files import with_copies
     from ceasefire.api.calibration import SETS_AT_ONCE, fit_parameters
     from ceasefire.publishing.calibration.answer import calibration_answer
     from ceasefire.publishing.calibration.figures import report_figures

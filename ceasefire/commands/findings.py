@@ -14,7 +14,7 @@ from dataclasses import replace
 from pathlib import Path
 from urllib.parse import quote
 
-from analysis.documents.rendering import has_typst
+from analysis.formats.rendering import has_typst
 from ceasefire.api.timing import announce_duration
 from ceasefire.commands.options import check_out
 from ceasefire.commands.regeneration import basis, main_steps, outdated_steps, remaining_steps, run_steps

@@ -13,7 +13,7 @@ from environment.support.platforms import prints_unicode, shell_quote
 from experiments.storage.export_folder import LOOSE_FILES, ExportKind, export_to
 
 if TYPE_CHECKING:
-    from analysis.documents.stored_answer.runs_file import WithRuns
+    from analysis.results.exports.runs_file import WithRuns
     from analysis.results.result import Result
 
 
@@ -58,7 +58,7 @@ class Output:
 
 def print_place(folder: Path, result: Result, everything: bool, runs: WithRuns | None = None) -> None:
     """Print the last lines of a sweep, which say where its answer is stored and how to open it."""
-    from analysis.documents.stored_answer.answer_files import describe_place, stored_chart
+    from analysis.results.exports.answer_files import describe_place, stored_chart
     from experiments.storage.folder import RESULTS
 
     if not everything:

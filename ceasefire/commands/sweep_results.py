@@ -7,17 +7,17 @@ from typing import Any
 
 import pandas as pd
 
-from analysis.documents.printed_details import detail_tables
-from analysis.documents.stored_answer.answer_files import ranges_answer
-from analysis.documents.stored_answer.runs_file import WithRuns
 from analysis.estimation.estimate_table import FIXED
+from analysis.formats.tables import narrow_head, text_table
 from analysis.results.changes import ChangeResults
+from analysis.results.exports.answer_files import ranges_answer
+from analysis.results.exports.runs_file import WithRuns
 from analysis.results.result import Result
+from analysis.results.sections.printed_details import detail_tables
 from analysis.results.study_results import Results
 from analysis.sensitivity.robustness import alternatives_table, describe_findings
 from analysis.storage.results_folder import same_design
 from analysis.wording.labels import RELIABILITY
-from analysis.wording.tables import narrow_head, text_table
 from environment.support.formatting import fixed
 from experiments.designs.design import FIRST_ROUND
 from experiments.designs.study import Study
@@ -69,8 +69,8 @@ def _print_grid(results: Results, everything: bool, sections: Sequence[str]) -> 
 
 def _further_tables(results: Results, sections: Sequence[str]) -> Iterator[str]:
     """Yield the tables that ``--all`` adds and, at fixed parameters, the closed-form threshold."""
-    from analysis.documents.effect_sections import build_sections
     from analysis.evidence.closed_forms import closed_forms
+    from analysis.results.sections.effect_sections import build_sections
 
     study = results.study
     yield from detail_tables(results.wording)

@@ -7,8 +7,8 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from analysis.documents.effect_sections import parts_section
-from analysis.documents.printed_details import detail_tables, harm_tables
+from analysis.results.sections.effect_sections import parts_section
+from analysis.results.sections.printed_details import detail_tables, harm_tables
 from analysis.sensitivity.over_draws import MOSTLY_NOISE
 
 if TYPE_CHECKING:

@@ -13,8 +13,8 @@ from numpy.typing import NDArray
 
 from analysis.answers.exhibit import Exhibit
 from analysis.estimation.reported import NORMAL_95
+from analysis.formats.notebook import notebook_html
 from analysis.one_run.account import cause_of_ending
-from analysis.results.exports.notebook import notebook_html
 from ceasefire.game import orders, wording
 from ceasefire.game.hidden import FIXED, REDRAWN, Futures, RecordedChoice
 from ceasefire.game.news import course_of, delegated

@@ -11,10 +11,10 @@ from matplotlib.text import Text
 
 from analysis.charts.axes import RESIZABLE, title_of
 from analysis.charts.frame import FORMS, house_style, printable, rendered
-from analysis.documents.stored_answer.answer_table import answer_table
+from analysis.formats.answer_table import answer_table
+from analysis.formats.table_files import signed_csv
 from analysis.results.result import Result
 from analysis.wording.notes import words_and_command
-from analysis.wording.table_files import signed_csv
 
 
 def answer_words(result: Result, with_advice: bool = True) -> dict[str, Any]:

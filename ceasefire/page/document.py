@@ -221,7 +221,7 @@ def findings_page() -> str:
         ),
         body,
     )
-    style = (ROOT / "analysis" / "documents" / "page.css").read_text("utf-8")
+    style = (ROOT / "analysis" / "formats" / "page.css").read_text("utf-8")
     return (
         '<!doctype html>\n<html lang="en"><meta charset="utf-8"><title>Findings of Ceasefire</title>'
         '<meta name="viewport" content="width=device-width, initial-scale=1"><link rel="icon" href="data:,">'

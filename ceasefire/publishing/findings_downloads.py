@@ -9,10 +9,10 @@ from typing import Any
 
 import pandas as pd
 
-from analysis.estimation.effects.deterrence import PARTS
+from analysis.estimation.deterrence import PARTS
 from analysis.estimation.reported import ENDS
+from analysis.formats.table_files import csv_text
 from analysis.results.study_results import Results
-from analysis.wording.table_files import csv_text
 from ceasefire.publishing.findings import TEXTS, cited_numbers, study_figures
 from ceasefire.publishing.paper.committed import CommittedEstimates, with_provenance
 from ceasefire.publishing.paper.committed_study import CommittedStudy

@@ -26,7 +26,8 @@ from analysis.documents.report.report_tables import (
     measured_tables,
 )
 from analysis.documents.report.what_if import CHANGE_FILE, change_table
-from analysis.estimation.effects.deterrence import PARTS
+from analysis.estimation.deterrence import PARTS
+from analysis.formats.tables import Table
 from analysis.results.changes import stored_changes
 from analysis.storage.results_folder import ResultsFolder, group_of, open_unchecked
 from analysis.wording.named_numbers import (
@@ -38,7 +39,6 @@ from analysis.wording.named_numbers import (
     read_numbers,
     registry,
 )
-from analysis.wording.tables import Table
 from ceasefire.publishing.paper.archive import files_of_paper
 from ceasefire.publishing.paper.earlier_results import EARLIER, count_verdicts
 from ceasefire.publishing.paper.paper_numbers import closed_forms, study_numbers

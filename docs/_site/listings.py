@@ -10,9 +10,9 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 import click
 
 import ceasefire
-from analysis.estimation.effects.mechanisms import mechanisms
 from analysis.estimation.event_counts import COUNTED_COLUMNS
 from analysis.estimation.event_kinds import EVENTS, LABELS
+from analysis.estimation.mechanisms import mechanisms
 from analysis.estimation.quantities import KEYS_BY_TOPIC, QUANTITIES, RELATIVE_QUANTITIES
 from analysis.estimation.quantity_names import SURVIVAL_NAMES, name_of
 from analysis.estimation.talks_quantities import LISTED_QUANTITIES, TOPIC

@@ -3,7 +3,7 @@
 Three random events with known probabilities decide most endings: whether an opportunity is valuable enough for a major
 attack, whether that attack is halted, and whether an exchange of fire leads to direct war. Each residual sums terms of
 the form weight * (event - its probability given the past). The weights also depend only on the past, so the sum is a
-martingale with mean zero under every framework. Estimators subtract it (`analysis.estimation.effects.residuals`).
+martingale with mean zero under every framework. Estimators subtract it (`analysis.estimation.residuals`).
 
 A weight estimates the loss from a collapse, beyond the loss that later collapses would cause anyway. Poor weights widen
 the intervals but cannot bias the estimates.

@@ -10,10 +10,10 @@ import numpy as np
 import pytest
 
 import ceasefire
-from analysis.documents.effect_sections import build_sections
-from analysis.estimation.effects import contrasts, panel, study_tables
-from analysis.estimation.effects.factorial import Factor, Factorial, Layout
+from analysis.estimation import contrasts, panel, study_tables
+from analysis.estimation.factorial import Factor, Factorial, Layout
 from analysis.results import study_results
+from analysis.results.sections.effect_sections import build_sections
 from ceasefire.commands import effects
 from ceasefire.commands.options import SECTIONS
 from environment.errors import BadInput

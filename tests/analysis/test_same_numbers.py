@@ -9,13 +9,13 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.documents.effect_sections import build_sections
 from analysis.documents.report.main_table import main_tables
 from analysis.documents.report.report_data import report_context
 from analysis.documents.report.report_tables import gain_tables, likely_tables, measured_tables
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.talks_quantities import TALKS_QUANTITIES
 from analysis.estimation.vocabulary import Measure
+from analysis.results.sections.effect_sections import build_sections
 from analysis.results.study_results import Results
 from analysis.results.talks.experiment import talks_experiment
 from analysis.storage.results_folder import open_unchecked

@@ -7,7 +7,7 @@ import pandas as pd
 import pytest
 
 import ceasefire
-from analysis.wording.table_files import csv_text
+from analysis.formats.table_files import csv_text
 from experiments.running import progress
 from tests.support.command_line import printed
 

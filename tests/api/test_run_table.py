@@ -10,7 +10,7 @@ import pandas as pd
 import pytest
 
 import ceasefire
-from analysis.documents.stored_answer import runs_file
+from analysis.results.exports import runs_file
 from experiments.storage.checksums import ledger_text, scan_ledger
 from experiments.storage.finishing import mark_finished
 from tests.support.command_line import ROOT, printed

@@ -16,7 +16,7 @@ import pytest
 
 import ceasefire
 from analysis.answers.exhibit import Exhibit
-from analysis.documents.stored_answer.answer_table import NUMBERS, RELATIVE
+from analysis.formats.answer_table import NUMBERS, RELATIVE
 from ceasefire.api.thresholds import threshold_study
 from experiments.designs.toml_text import study_toml
 from experiments.storage.checksums import ledger_text, scan_ledger

@@ -10,8 +10,8 @@ from matplotlib.figure import Figure
 from matplotlib.text import Text
 
 import ceasefire
-from analysis.documents.reach_text import reach_sentence
-from analysis.estimation.effects.reach import TOO_FEW
+from analysis.estimation.reach import TOO_FEW
+from analysis.results.sections.reach_text import reach_sentence
 from ceasefire.commands.cli import main
 from tests.support.command_line import printed
 from tests.support.effect_tables import headline_of

@@ -8,7 +8,7 @@ import pandas as pd
 import pytest
 
 import ceasefire as library
-from analysis.documents.stored_answer.single_file import RENDERERS
+from analysis.results.exports.single_file import RENDERERS
 from analysis.wording.notes import ADJUSTED
 from ceasefire.commands.output import print_place
 from tests.support.command_line import ceasefire, printed

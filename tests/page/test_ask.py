@@ -10,7 +10,7 @@ import runpy
 import pandas as pd
 import pytest
 
-from analysis.wording.table_files import csv_text
+from analysis.formats.table_files import csv_text
 from ceasefire.api.sweeps import compare
 from ceasefire.page.article.answers import questions
 from ceasefire.page.ask import estimates as ask_estimates

@@ -114,8 +114,8 @@ def test_the_order_of_imports_covers_every_source_folder() -> None:
 
 
 ANALYSIS_ORDER = (
-    "estimation", "wording", "storage", "charts", "answers", "one_run", "sensitivity", "talks", "results",
-    "evidence", "documents",
+    "estimation", "wording", "storage", "charts", "answers", "formats", "one_run", "sensitivity", "talks",
+    "results", "evidence", "documents",
 )  # fmt: skip
 
 

@@ -20,11 +20,11 @@ import pytest
 from click.testing import CliRunner, Result
 
 import ceasefire
-from analysis.documents.rendering import typeset
 from analysis.documents.report.report_data import report_context
 from analysis.documents.report.report_tables import design_table, effect_tables, headline_tables
 from analysis.estimation.quantities import LASTS, QUANTITIES
 from analysis.estimation.quantity_estimates import estimate_change
+from analysis.formats.rendering import typeset
 from analysis.storage.results_folder import open_results
 from analysis.wording.named_numbers import read_numbers, registry
 from ceasefire.api.in_memory import results_in_memory

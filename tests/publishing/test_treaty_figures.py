@@ -10,11 +10,11 @@ import pytest
 from matplotlib.figure import Figure
 
 from analysis.answers.varied_assumptions import varied_rows
-from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.over_assumptions import OverAssumptions
 from analysis.estimation.vocabulary import Measure
+from analysis.formats.answer_table import answer_table
+from analysis.formats.table_files import signed_csv
 from analysis.wording.named_numbers import number, registry
-from analysis.wording.table_files import signed_csv
 from ceasefire.publishing.paper.plan import SOURCES, VARIED_TERMS, PaperResults, load_plan
 from ceasefire.publishing.paper.terms_chart import TERMS, plot_worth, terms_finding
 from ceasefire.publishing.paper.treaty_figures import charts_of, plot_concessions

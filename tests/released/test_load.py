@@ -11,7 +11,7 @@ import pandas as pd
 import pytest
 
 import ceasefire
-from analysis.documents.stored_answer.answer_files import answer_files
+from analysis.results.exports.answer_files import answer_files
 from ceasefire.publishing.paper.step_tables import computed_tables
 from tests.support.command_line import printed
 

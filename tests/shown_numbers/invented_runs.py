@@ -11,7 +11,7 @@ from pathlib import Path
 import numpy as np
 import pytest
 
-from analysis.estimation.effects.mechanisms import mechanisms
+from analysis.estimation.mechanisms import mechanisms
 from experiments.engines import Engine
 from experiments.running.shards import run_shard
 from experiments.settings.plain_names import ARRIVAL, UNDERLYING

@@ -8,8 +8,8 @@ import pandas as pd
 import pytest
 
 import ceasefire
-from analysis.estimation.effects.panel import numeric_values
-from analysis.wording.table_files import csv_text, read_table, with_copies
+from analysis.estimation.panel import numeric_values
+from analysis.formats.table_files import csv_text, read_table, with_copies
 from experiments.designs.study import parse_study
 from tests.shown_numbers.invented_runs import invented_model
 from tests.support.command_line import ROOT, printed

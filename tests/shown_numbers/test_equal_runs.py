@@ -10,12 +10,12 @@ import pytest
 
 import ceasefire
 from analysis.answers.exhibit import Exhibit
-from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.over_assumptions import OverAssumptions
 from analysis.estimation.reported import Estimate
 from analysis.estimation.survival.curves import COMPARISON_ARM
+from analysis.formats.answer_table import answer_table
+from analysis.formats.tables import Table
 from analysis.results.result import Result
-from analysis.wording.tables import Table
 from tests.shown_numbers import invented_runs
 from tests.shown_numbers.kinds import KINDS, sweep
 from tests.support.tiers import long_except

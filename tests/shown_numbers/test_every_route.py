@@ -16,7 +16,7 @@ from matplotlib.figure import Figure
 
 import ceasefire
 from analysis.charts.axes import title_of
-from analysis.documents.stored_answer.single_file import answer_file
+from analysis.results.exports.single_file import answer_file
 from experiments.designs.sampling import Method
 from tests.shown_numbers import reading
 from tests.shown_numbers.checking import faults, result_faults, unstated
@@ -117,9 +117,7 @@ def test_each_number_stands_under_its_case_its_unit_and_its_interval(name, tmp_p
     monkeypatch.chdir(tmp_path)
     # Charts are read from their figures, so no picture is rendered.
     monkeypatch.setattr("ceasefire.page.tools.folders.answer_chart", lambda result: {})
-    monkeypatch.setattr(
-        "analysis.results.exports.word_document.WordDocument.add_chart", lambda *_, **__: None
-    )
+    monkeypatch.setattr("analysis.formats.word_document.WordDocument.add_chart", lambda *_, **__: None)
     # Invented runs ignore the evenly spread draws, so their errors need no allowance for those.
     monkeypatch.setattr("analysis.estimation.arms.Arm.even_sets", None)
     kind = KINDS[name]

@@ -6,7 +6,7 @@ import pandas as pd
 import pytest
 
 import ceasefire
-from analysis.documents.stored_answer.answer_table import case_table
+from analysis.formats.answer_table import case_table
 from tests.shown_numbers import reading
 from tests.shown_numbers.invented_runs import invented_model
 from tests.support.command_line import printed

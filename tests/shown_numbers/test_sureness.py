@@ -11,8 +11,8 @@ import pandas as pd
 import pytest
 
 import ceasefire
-from analysis.documents.stored_answer.answer_table import answer_table
-from analysis.documents.stored_answer.single_file import answer_file
+from analysis.formats.answer_table import answer_table
+from analysis.results.exports.single_file import answer_file
 from analysis.wording.setting_words import setting_name
 from environment.errors import BadInput
 from experiments.designs.study import stored_study
@@ -89,9 +89,7 @@ def test_the_numbers_over_the_assumptions_are_in_every_file(capped):
 
 
 def test_every_text_has_the_same_findings(capped, tmp_path, monkeypatch):
-    monkeypatch.setattr(
-        "analysis.results.exports.word_document.WordDocument.add_chart", lambda *_, **__: None
-    )
+    monkeypatch.setattr("analysis.formats.word_document.WordDocument.add_chart", lambda *_, **__: None)
     low, high = (f"{100 * end.value:.0f} points" for end in capped.over_assumptions.deciding[0][1:3])
     _, memo = reading.memo_parts(capped.memo(tmp_path / "memo.docx").read_bytes())
     markdown = (capped.folder / "answer.md").read_text("utf-8").replace("\\", "")

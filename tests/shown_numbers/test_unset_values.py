@@ -3,7 +3,7 @@
 import pytest
 
 import ceasefire
-from analysis.documents.stored_answer.answer_table import answer_table
+from analysis.formats.answer_table import answer_table
 from experiments.settings.table import all_settings
 from tests.shown_numbers.invented_runs import invented_model
 from tests.support.tiers import long_except

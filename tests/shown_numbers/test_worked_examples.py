@@ -9,12 +9,12 @@ import pytest
 
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.number_rows import NumberRow
-from analysis.documents.stored_answer.answer_table import answer_table, case_table
 from analysis.estimation.arms import Arm
-from analysis.estimation.effects.mechanisms import attribute
 from analysis.estimation.estimates import Estimate
+from analysis.estimation.mechanisms import attribute
 from analysis.estimation.vocabulary import Measure
-from analysis.wording.table_files import workbook
+from analysis.formats.answer_table import answer_table, case_table
+from analysis.formats.table_files import workbook
 from tests.support.toy_designs import toy_results, with_outcomes
 
 

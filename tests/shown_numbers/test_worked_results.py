@@ -11,10 +11,10 @@ from analysis.answers.assumption_ranking import AssumptionRanking
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.number_rows import effect_rows, level_rows
 from analysis.answers.why_exhibit import SwitchedEffects
-from analysis.documents.stored_answer.answer_table import answer_table
-from analysis.estimation.effects.mechanisms import MeasuredEffect
 from analysis.estimation.estimates import Estimate, Paired
+from analysis.estimation.mechanisms import MeasuredEffect
 from analysis.estimation.vocabulary import Measure
+from analysis.formats.answer_table import answer_table
 from analysis.results.outlook_results import News, OutlookResults
 from analysis.results.why_results import WhyResults
 from analysis.talks.agreement import MEANS, SHARES, talks_table

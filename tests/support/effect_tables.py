@@ -6,15 +6,15 @@ from typing import Any
 
 import pandas as pd
 
-from analysis.documents.effect_sections import build_sections
-from analysis.estimation.effects.deterrence import effect_file, effect_rows
-from analysis.estimation.effects.study_tables import headline_view, typed_arms
+from analysis.estimation.deterrence import effect_file, effect_rows
 from analysis.estimation.estimate_table import EstimateTable
 from analysis.estimation.outcome_estimates import OutcomeEstimates
 from analysis.estimation.point_columns import joined
 from analysis.estimation.quantities import HEADLINE, QUANTITIES
 from analysis.estimation.quantity_estimates import estimate
-from analysis.wording.table_files import csv_text
+from analysis.estimation.study_tables import headline_view, typed_arms
+from analysis.formats.table_files import csv_text
+from analysis.results.sections.effect_sections import build_sections
 
 
 def estimate_effects(*given: Any, **named: Any) -> pd.DataFrame:

@@ -63,7 +63,7 @@ def run_here(engine: str, rounds: Any, deliver: Any, **_: Any) -> int:
 
 def _conclude(folder: Path) -> None:
     """Store the answer, with a few bytes in place of the chart, which would take longer to draw than all runs."""
-    from analysis.documents.stored_answer.answer_files import store_answer
+    from analysis.results.exports.answer_files import store_answer
     from analysis.results.study_results import Results
     from analysis.storage.results_folder import open_unchecked
 

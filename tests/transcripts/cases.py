@@ -14,10 +14,10 @@ from matplotlib.figure import Figure
 import ceasefire
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.without_effect import scenario_notes, study_notes
-from analysis.documents.effect_sections import build_sections
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantity_text import describe_ceasefires
 from analysis.evidence.signs import RIGHT, UNCLEAR, WRONG
+from analysis.results.sections.effect_sections import build_sections
 from analysis.results.study_results import Results
 from analysis.wording import phrases
 from analysis.wording.setting_words import describe_settings

@@ -8,8 +8,8 @@ from contextlib import suppress
 from typing import Any
 
 from analysis.answers.asking.experiment import Experiment
-from analysis.estimation.effects.factorial import DesignCell, Layout, Place
 from analysis.estimation.event_counts import as_list, check_choice
+from analysis.estimation.factorial import DesignCell, Layout, Place
 from analysis.wording.assumptions import with_clauses
 from environment.errors import BadInput
 from experiments.settings.plain_names import stored_key, stored_value

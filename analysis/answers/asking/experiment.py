@@ -9,7 +9,7 @@ from typing import NamedTuple
 from analysis.answers.asking.layouts import study_layout
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.study_notes import StudyNotes
-from analysis.estimation.effects.factorial import Factorial, Layout
+from analysis.estimation.factorial import Factorial, Layout
 from analysis.estimation.vocabulary import Measure
 
 

@@ -11,8 +11,8 @@ from analysis.answers.asking.old_values import old_value_name
 from analysis.answers.study_facts import StudyFacts, TableLine
 from analysis.answers.tidy import factors as tidy_columns
 from analysis.answers.without_effect import unused_change, unused_factors
-from analysis.estimation.effects.factorial import DesignCell, Factor, Layout
 from analysis.estimation.estimate_table import EstimateTable
+from analysis.estimation.factorial import DesignCell, Factor, Layout
 from analysis.wording.assumptions import long_list
 from analysis.wording.setting_words import (
     axis_label,

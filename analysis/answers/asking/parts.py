@@ -20,10 +20,10 @@ from analysis.answers.asking.replayed import (
     without_outcomes,
 )
 from analysis.estimation.arms import Arm
-from analysis.estimation.effects.factorial import DesignCell, Factor, Layout, Place
 from analysis.estimation.estimate_table import EstimateTable
 from analysis.estimation.event_counts import Count, check_choice
 from analysis.estimation.event_kinds import LABELS, PARTNERS, PERIODS
+from analysis.estimation.factorial import DesignCell, Factor, Layout, Place
 from analysis.estimation.own_quantity import OwnQuantity
 from analysis.wording.labels import VIOLATION_NAMES
 from environment.log import OUTCOMES

@@ -10,8 +10,8 @@ import numpy as np
 
 from analysis.answers.number_rows import NumberRow, effect_rows
 from analysis.estimation.arms import Arm, common_replications, select_runs
-from analysis.estimation.effects.factorial import Effect, Factorial, Layout, Place
 from analysis.estimation.estimate_table import OWN
+from analysis.estimation.factorial import Effect, Factorial, Layout, Place
 from analysis.estimation.talks_quantities import AGREED, ISSUES
 from environment.support.formatting import counted
 

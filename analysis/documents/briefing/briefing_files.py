@@ -31,9 +31,9 @@ from analysis.documents.briefing.measurements import (
     measured,
     replays_of,
 )
-from analysis.documents.rendering import Drawing, has_typst, html_page, pdf_document
 from analysis.documents.report.report_files import place_report
 from analysis.estimation.quantities import SPARED
+from analysis.formats.rendering import Drawing, has_typst, html_page, pdf_document
 from analysis.storage.results_folder import ResultsFolder, open_unchecked
 from analysis.wording.named_numbers import NamedEstimate, number_files
 from analysis.wording.rests_on import declared, labelled

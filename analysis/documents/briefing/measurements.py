@@ -20,8 +20,6 @@ from analysis.documents.briefing.cases import AGREED, CASE, RELIABILITIES, RELIA
 from analysis.documents.briefing.shapley_values import COALITION, coalitions, shapley
 from analysis.documents.report.replay import K, replay_commands
 from analysis.estimation.arms import Arm
-from analysis.estimation.effects.reach import ATTACKS, REACHED, find_target_value, response_curve
-from analysis.estimation.effects.study_tables import own_violator
 from analysis.estimation.estimate_table import (
     COMPARED,
     MONITORING_ONLY,
@@ -42,13 +40,15 @@ from analysis.estimation.quantities import (
     TERM,
     YEARLY,
 )
+from analysis.estimation.reach import ATTACKS, REACHED, find_target_value, response_curve
 from analysis.estimation.residuals import adjusted_outcome, war_risk
+from analysis.estimation.study_tables import own_violator
+from analysis.formats.table_files import csv_text
 from analysis.results.study_results import Results
 from analysis.wording.labels import describe_incentive
 from analysis.wording.named_numbers import NamedEstimate, Selector, name_of, number, registry
 from analysis.wording.phrases import capital
 from analysis.wording.rounding import gain_digits
-from analysis.wording.table_files import csv_text
 from environment.frameworks.framework import Framework
 from environment.parameters import VIOLATORS
 from experiments.designs.design import OBSERVE_ONLY

@@ -7,12 +7,12 @@ from collections.abc import Iterator, Sequence
 from analysis.answers.ranking import Ranking
 from analysis.charts.spread import draw_spread
 from analysis.charts.survival import draw_incidence
-from analysis.documents.rendering import Drawing
 from analysis.documents.report.report_data import ComparedArms, ReportContext, typical_points
 from analysis.estimation.distinct_labels import distinct_labels
-from analysis.estimation.effects.spread import notable_runs
 from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE
+from analysis.estimation.spread import notable_runs
 from analysis.estimation.survival.curves import ending_curves
+from analysis.formats.rendering import Drawing
 from analysis.results.plots.estimates_chart import NAME
 from analysis.results.range_results import main_ranking
 from analysis.results.talks.experiment import talks_experiment, zone_figure

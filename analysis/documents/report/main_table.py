@@ -13,9 +13,9 @@ from analysis.estimation.arms import YEAR
 from analysis.estimation.estimate_table import FIRST_CASE, MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.point_columns import joined, place_cells
 from analysis.estimation.quantities import HOLDS, QUANTITIES
+from analysis.formats.tables import Cell, Table
 from analysis.wording.named_numbers import NamedEstimate, Selector, round_significant
 from analysis.wording.notes import ranked
-from analysis.wording.tables import Cell, Table
 
 if TYPE_CHECKING:
     from analysis.results.study_results import Results

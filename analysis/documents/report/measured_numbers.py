@@ -16,13 +16,13 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pandas as pd
 
-from analysis.estimation.effects.study_tables import headline_view
 from analysis.estimation.estimate_table import MONITORING_ONLY
 from analysis.estimation.point_columns import cell, place_columns, places
 from analysis.estimation.quantities import HEADLINE
 from analysis.estimation.quantity_text import describe_period
 from analysis.estimation.quantity_types import Quantity
 from analysis.estimation.reported import ENDS
+from analysis.estimation.study_tables import headline_view
 from analysis.wording.labels import describe_incentive, labelled_value, outcome_name, point_titles
 from analysis.wording.named_numbers import NamedEstimate, Selector, name_of, number, part_of
 from analysis.wording.phrases import capital

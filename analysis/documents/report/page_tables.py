@@ -10,9 +10,9 @@ from functools import lru_cache
 from itertools import groupby
 
 from analysis.estimation.estimate_table import MONITORING_ONLY
+from analysis.formats.table_files import exported
+from analysis.formats.tables import Cell, Table, latex_text
 from analysis.wording.named_numbers import SCOPE
-from analysis.wording.table_files import exported
-from analysis.wording.tables import Cell, Table, latex_text
 
 BARE = "-tabular"
 """The file-name suffix of a LaTeX table without a caption or label."""

@@ -26,30 +26,30 @@ from analysis.documents.report.measured_numbers import (
     talks_columns,
 )
 from analysis.documents.report.report_data import ReportContext, groups_of, typical_points
-from analysis.estimation.effects.deterrence import (
+from analysis.estimation.deterrence import (
     as_improvements,
     effects_in,
     has_parts,
     missing_interval_note,
 )
-from analysis.estimation.effects.spread import notable_runs
-from analysis.estimation.effects.study_tables import ending_estimates
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.point_columns import joined, place_cells, place_columns
 from analysis.estimation.quantities import HOLDS
 from analysis.estimation.quantity_text import describe_period
 from analysis.estimation.reported import ENDS
+from analysis.estimation.spread import notable_runs
+from analysis.estimation.study_tables import ending_estimates
 from analysis.estimation.survival.curves import CAUSES, TITLES
 from analysis.estimation.vocabulary import improvement_sign
+from analysis.formats.table_files import csv_text
+from analysis.formats.tables import MOST_ROWS, Cell, Table, text_table
 from analysis.results.range_results import ranges_table
 from analysis.sensitivity.robustness import alternatives_table
 from analysis.wording.labels import describe_value, outcome_name
 from analysis.wording.named_numbers import NUMERAL, NamedEstimate, Selector, part_of
 from analysis.wording.phrases import capital
 from analysis.wording.setting_words import setting_label
-from analysis.wording.table_files import csv_text
-from analysis.wording.tables import MOST_ROWS, Cell, Table, text_table
 from environment.support.formatting import BRACKETS, PARENTHESES, between, fixed
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.running.progress import if_long

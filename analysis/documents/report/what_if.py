@@ -6,13 +6,13 @@ from dataclasses import replace
 
 from analysis.answers.asking.change_estimates import DIFFERENCE
 from analysis.answers.tidy import MAIN
-from analysis.documents.rendering import Drawing
 from analysis.documents.report.content import Content
 from analysis.documents.report.measured_numbers import OWN
 from analysis.documents.report.report_data import ReportContext
+from analysis.formats.rendering import Drawing
+from analysis.formats.tables import Cell, Table
 from analysis.results.changes import ChangeResults
 from analysis.wording.named_numbers import NamedEstimate, Selector
-from analysis.wording.tables import Cell, Table
 from experiments.designs.study_model import CHANGE
 
 CHANGE_FILE = f"{OWN}{CHANGE}.csv"

@@ -20,7 +20,7 @@ from dataclasses import dataclass
 import numpy as np
 
 from analysis.estimation.arms import YEAR, Arm
-from analysis.estimation.effects.deterrence import DIRECT_WAR
+from analysis.estimation.deterrence import DIRECT_WAR
 from analysis.estimation.estimates import (
     Floats,
     Paired,

@@ -22,7 +22,7 @@ import pandas as pd
 from scipy import special
 
 from analysis.estimation.arms import BLOCK_COLUMN, YEAR, Arm, blocks_of
-from analysis.estimation.effects.deterrence import DIRECT_WAR
+from analysis.estimation.deterrence import DIRECT_WAR
 from analysis.estimation.estimates import (
     CONFIDENCE,
     Estimate,

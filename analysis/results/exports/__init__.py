@@ -1,1 +1,1 @@
-"""The forms in which a result leaves the program: memos, notebooks and tables."""
+"""The files of a result: its answer, its runs and the call that repeats it."""

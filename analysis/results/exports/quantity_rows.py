@@ -17,7 +17,7 @@ from analysis.answers.number_rows import (
     ukraine_alone_rows,
 )
 from analysis.answers.other_outcomes import WHOLE_RISK, has_other_outcomes, outcome_rows
-from analysis.estimation.effects.factorial import Effect, Factor, Factorial
+from analysis.estimation.factorial import Effect, Factor, Factorial
 from analysis.estimation.reported import Estimate
 from analysis.results.quantity_subject import QuantitySubject
 

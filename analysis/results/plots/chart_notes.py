@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from analysis.answers.exhibit_notes import WIDENED, boxed_notes
 from analysis.charts.factor_chart import FactorChart
 from analysis.estimation.arms import YEAR
-from analysis.estimation.effects.factorial import Place
+from analysis.estimation.factorial import Place
 from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import describe_horizon
 from analysis.results.plots.quantity_chart import ChartKind

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from functools import cached_property
 from itertools import chain
 
-from analysis.estimation.effects.factorial import Factorial, extremes
+from analysis.estimation.factorial import Factorial, extremes
 from analysis.estimation.quantities import RISKS
 from analysis.estimation.reported import Estimate
 from environment.support.formatting import MISSING, fixed, format_percent

@@ -7,12 +7,12 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from analysis.estimation.effects.factorial import Factorial, Place
+from analysis.estimation.factorial import Factorial, Place
 from analysis.estimation.reported import NOTHING, Estimate
 from analysis.estimation.vocabulary import BASELINES
+from analysis.formats.tables import Table, text_table
 from analysis.results.plots.effect_numbers import EffectNumbers
 from analysis.wording.phrases import MONTE_CARLO, OVER_RANGES, OVER_SETS, monte_carlo
-from analysis.wording.tables import Table, text_table
 
 BARE_NUMBERS = re.compile(r"[-\d.,;\s]+")
 

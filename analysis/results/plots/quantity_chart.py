@@ -7,8 +7,8 @@ from dataclasses import replace
 from typing import Literal, NamedTuple
 
 from analysis.charts.factor_chart import FactorChart
-from analysis.estimation.effects.factorial import MOST_CASES, ONLY_PLACE, Factor, Place
 from analysis.estimation.estimate_table import UKRAINE_ALONE
+from analysis.estimation.factorial import MOST_CASES, ONLY_PLACE, Factor, Place
 from analysis.estimation.reported import Estimate
 from analysis.results.plots.factor_tables import have_set_intervals
 from analysis.results.quantity_subject import QuantitySubject

@@ -6,25 +6,25 @@ from functools import cached_property
 
 import pandas as pd
 
-from analysis.estimation.effects.contrasts import CONTROL, KINDS, contrasts
-from analysis.estimation.effects.deterrence import effects_in
-from analysis.estimation.effects.front import pareto_front
-from analysis.estimation.effects.heterogeneity import (
+from analysis.estimation.contrasts import CONTROL, KINDS, contrasts
+from analysis.estimation.deterrence import effects_in
+from analysis.estimation.front import pareto_front
+from analysis.estimation.heterogeneity import (
     HypothesisTest,
     effect_slopes,
     homogeneity_test,
     interactions,
 )
-from analysis.estimation.effects.panel import outcomes_in
-from analysis.estimation.effects.precision import precision_table
-from analysis.estimation.effects.reach import ATTACKS, reach_table, response_curves
-from analysis.estimation.effects.study_tables import (
+from analysis.estimation.outcome_estimates import OutcomeEstimates
+from analysis.estimation.panel import outcomes_in
+from analysis.estimation.point_columns import with_parameters
+from analysis.estimation.precision import precision_table
+from analysis.estimation.reach import ATTACKS, reach_table, response_curves
+from analysis.estimation.study_tables import (
     append_columns,
     differences_view,
     effect_columns,
 )
-from analysis.estimation.outcome_estimates import OutcomeEstimates
-from analysis.estimation.point_columns import with_parameters
 from analysis.estimation.vocabulary import column_of, vocabulary
 from analysis.results.study.runs import StudyRuns
 from analysis.wording.labels import effect_label
@@ -152,7 +152,7 @@ class EffectAnalyses(StudyRuns):
 
         Returns
         -------
-        analysis.estimation.effects.heterogeneity.HypothesisTest
+        analysis.estimation.heterogeneity.HypothesisTest
             The ``null`` hypothesis in words, the Wald ``statistic``, its number of ``restrictions`` and the
             p-value ``p``, which is NaN with too few runs.
 

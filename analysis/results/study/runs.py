@@ -10,15 +10,15 @@ from typing import Any, Self
 import pandas as pd
 
 from analysis.estimation.chosen_quantity import undeclared_outcomes
-from analysis.estimation.effects.panel import Panel, build_panel, outcomes_in
-from analysis.estimation.effects.study_tables import (
-    typed_arms,
-)
 from analysis.estimation.estimate_table import CALIBRATED, FIXED, EstimateTable
 from analysis.estimation.own_quantity import stored_outcomes
+from analysis.estimation.panel import Panel, build_panel, outcomes_in
 from analysis.estimation.quantities import QUANTITIES, columns_needed
 from analysis.estimation.quantity_text import UNMEANT
 from analysis.estimation.residuals import has_residuals
+from analysis.estimation.study_tables import (
+    typed_arms,
+)
 from analysis.estimation.vocabulary import column_of, refuse_quantity_as_outcome
 from analysis.storage.pooling import pool_sample
 from analysis.storage.range_values import with_range_values
@@ -201,7 +201,7 @@ class StudyRuns:
 
         Returns
         -------
-        analysis.estimation.effects.panel.Panel
+        analysis.estimation.panel.Panel
             Its ``treated`` and ``control`` map each outcome to its values under the framework and with
             monitoring only, adjusted for variance reduction.
 

@@ -7,9 +7,9 @@ from functools import cached_property
 
 import pandas as pd
 
-from analysis.estimation.effects.study_tables import append_columns, ending_estimates
 from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, Case
 from analysis.estimation.point_columns import with_parameters
+from analysis.estimation.study_tables import append_columns, ending_estimates
 from analysis.estimation.survival.curves import (
     COMPARISON_ARM,
     incidence_by_arm,

@@ -13,10 +13,11 @@ from analysis.answers.asking.experiment import Experiment
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.number_rows import NumberRow, effect_rows, level_rows
 from analysis.answers.reproduction import Reproduction
-from analysis.estimation.effects.factorial import Factorial, Place
+from analysis.estimation.factorial import Factorial, Place
 from analysis.estimation.reported import Estimate
 from analysis.estimation.talks_quantities import AGREED, ISSUES, share_keys
 from analysis.estimation.vocabulary import Selection
+from analysis.formats.tables import Table, caption_text, text_table
 from analysis.results.exports.quantity_rows import EFFECT_COLUMNS, effect_record
 from analysis.results.plots.chart_notes import runs_note, shared_warnings
 from analysis.results.plots.quantity_chart import ChartKind
@@ -27,7 +28,6 @@ from analysis.talks.terms import Terms
 from analysis.talks.terms_exhibit import TermsExhibit
 from analysis.wording.assumptions import assuming, assuming_briefly
 from analysis.wording.phrases import MONTE_CARLO
-from analysis.wording.tables import Table, caption_text, text_table
 from environment.errors import BadInput
 from environment.support.formatting import format_points
 from environment.talks.packages import Issue, issues

@@ -5,7 +5,7 @@ from __future__ import annotations
 import numpy as np
 import pandas as pd
 
-from analysis.wording.tables import Table, text_table
+from analysis.formats.tables import Table, text_table
 from ceasefire.publishing.paper.wording import WORDING
 from experiments.uncertainty.posterior import draws
 from experiments.uncertainty.priors import priors

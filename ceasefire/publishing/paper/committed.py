@@ -17,7 +17,7 @@ from typing import Any
 import pandas as pd
 
 from analysis.evidence import other_ceasefires, patterns, signs
-from analysis.wording.table_files import csv_text
+from analysis.formats.table_files import csv_text
 from ceasefire.publishing.paper.committed_study import CommittedStudy
 from ceasefire.publishing.paper.plan import (
     CONTRIBUTION_DRIVERS,

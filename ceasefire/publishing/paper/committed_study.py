@@ -34,9 +34,9 @@ from analysis.estimation.point_columns import place_cells
 from analysis.estimation.quantities import HEADLINE, QUANTITIES, RELATIVE_QUANTITIES
 from analysis.estimation.quantity_text import describe_period
 from analysis.evidence.closed_forms import ClosedForms
+from analysis.formats.table_files import csv_text
 from analysis.results.result import EstimateRow
 from analysis.results.study_results import Results
-from analysis.wording.table_files import csv_text
 from ceasefire.publishing.paper.selections import EFFECT_COLUMNS, INCENTIVES, runs_of
 from environment.errors import BadInput, CeasefireError
 from environment.support.plain_values import plain

@@ -14,9 +14,9 @@ import pandas as pd
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.point_columns import JOIN, Row, cell
 from analysis.evidence.patterns import NOT_COMPARED
+from analysis.formats.tables import Table, text_table
 from analysis.results.study_results import Results
 from analysis.wording.named_numbers import NamedEstimate, name_of, printed
-from analysis.wording.tables import Table, text_table
 from ceasefire.publishing.paper.calibration_table import calibration_table
 from ceasefire.publishing.paper.claims import ABSENT, HOLDS, INTERVAL, Verdict, texts_of
 from ceasefire.publishing.paper.earlier_results import compare_findings

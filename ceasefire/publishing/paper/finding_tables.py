@@ -7,8 +7,8 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
+from analysis.formats.tables import Table, text_table
 from analysis.wording.named_numbers import NamedEstimate
-from analysis.wording.tables import Table, text_table
 from ceasefire.publishing.paper.claims import NUMBERS, as_markdown, studies_of
 
 TEXTS: Mapping[str, Any] = tomllib.loads((Path(__file__).parents[1] / "findings.toml").read_text("utf-8"))

@@ -8,8 +8,8 @@ from pathlib import Path
 
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.quantities import HOLDS
+from analysis.formats.tables import Table, text_table
 from analysis.wording.named_numbers import NamedEstimate, name_of, number, printed
-from analysis.wording.tables import Table, text_table
 from ceasefire.publishing.paper.plan import LEARNING
 from ceasefire.solvers.learning.pipeline import (
     BEST,

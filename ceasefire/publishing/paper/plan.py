@@ -11,7 +11,7 @@ from typing import Annotated, Any
 
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
-from analysis.estimation.effects.deterrence import PARTS
+from analysis.estimation.deterrence import PARTS
 from analysis.estimation.estimate_table import CHANGES
 from analysis.results.study_results import Results
 from ceasefire.publishing.paper.selections import EFFECT_COLUMNS, SELECTIONS, look_up, open_study

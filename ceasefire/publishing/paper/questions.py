@@ -14,6 +14,7 @@ from analysis.estimation.estimate_table import OWN
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference
 from analysis.estimation.event_counts import count
+from analysis.formats.table_files import csv_text
 from analysis.results.experiment_results import ExperimentResults
 from analysis.results.opening import open_result
 from analysis.results.quantity_results import QuantityResults
@@ -21,7 +22,6 @@ from analysis.results.question import Asked
 from analysis.results.result import Result
 from analysis.results.sampled_results import SampledResults
 from analysis.wording.named_numbers import NamedEstimate, name_of, number
-from analysis.wording.table_files import csv_text
 from ceasefire.publishing.paper.directions import direction_estimates
 from ceasefire.publishing.paper.plan import PaperQuestion, PaperResults
 from ceasefire.publishing.paper.screening import screened_arms

@@ -7,7 +7,7 @@ from functools import singledispatch
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from analysis.estimation.effects.deterrence import PARTS
+from analysis.estimation.deterrence import PARTS
 from analysis.estimation.estimate_table import (
     ATTACKS,
     CHANGES,

@@ -6,11 +6,11 @@ from functools import lru_cache
 from pathlib import Path
 
 from analysis.estimation.point_columns import with_parameters
+from analysis.formats.table_files import csv_text
 from analysis.results.sampled_results import SampledResults
 from analysis.storage.results_folder import open_results
 from analysis.storage.stored_tables import stored_talks
 from analysis.talks.agreement import talks_table
-from analysis.wording.table_files import csv_text
 from experiments.storage.checksums import read_ledger
 from experiments.storage.manifest import results_digest
 

@@ -8,14 +8,14 @@ from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import Any
 
-from analysis.documents.rendering import typeset
 from analysis.estimation.estimate_table import CALIBRATED
 from analysis.estimation.estimates import CONFIDENCE
 from analysis.evidence.closed_forms import ClosedForms, closed_forms
+from analysis.formats.rendering import typeset
+from analysis.formats.tables import Table, text_table
 from analysis.results.study_results import Results
 from analysis.wording.named_numbers import NamedEstimate, numbers_json, numbers_tex
 from analysis.wording.setting_words import setting_label
-from analysis.wording.tables import Table, text_table
 from ceasefire.publishing.paper.archive import MANIFEST, Files, json_bytes, manifest
 from ceasefire.publishing.paper.claims import (
     CLAIMS,

@@ -12,7 +12,7 @@ from numpy.typing import NDArray
 
 from agents.reasoning.decision_rules import decision_rules
 from agents.reasoning.policy import load
-from analysis.estimation.effects.deterrence import DIRECT_WAR
+from analysis.estimation.deterrence import DIRECT_WAR
 from analysis.estimation.estimates import Estimate
 from ceasefire.solvers.exact.solution import Solution
 from ceasefire.solvers.exact.solution_text import SimulationCheck

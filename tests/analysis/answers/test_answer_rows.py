@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 
 import ceasefire
-from analysis.documents.stored_answer.answer_table import COMPARISONS, NUMBERS, RELATIVE, answer_table
+from analysis.formats.answer_table import COMPARISONS, NUMBERS, RELATIVE, answer_table
 from tests.support.toy_designs import with_outcomes
 
 OPTIONS = {"a": {"reliability": 0.2}, "b": {"reliability": 0.5}, "c": {"reliability": 0.9}}

@@ -11,10 +11,10 @@ from matplotlib.text import Text
 
 from analysis.answers.exhibit_table import REFERENCE, SAME, UNCLEAR
 from analysis.answers.patterns import Pattern
-from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.over_assumptions import OverAssumptions
 from analysis.estimation.quantities import RELATIVE_QUANTITIES
 from analysis.estimation.vocabulary import vocabulary
+from analysis.formats.answer_table import answer_table
 from analysis.results.changes import ChangeResults
 from environment.errors import BadInput
 from tests.support.exhibits import NUMBER, number_in, statements

@@ -12,8 +12,8 @@ from analysis.answers.asking.parts import _field_factor, _period_factor
 from analysis.answers.exhibit_table import REFERENCE, SAME, UNCLEAR
 from analysis.answers.patterns import Pattern
 from analysis.answers.why_exhibit import SwitchedEffects, effect_exhibit, label_of_switch
-from analysis.documents.stored_answer.answer_table import answer_table
-from analysis.estimation.effects.mechanisms import attribute, mechanisms
+from analysis.estimation.mechanisms import attribute, mechanisms
+from analysis.formats.answer_table import answer_table
 from analysis.results.breakdown import Breakdown
 from analysis.results.why_results import WhyResults
 from tests.analysis.results.test_range_results import small  # noqa: F401

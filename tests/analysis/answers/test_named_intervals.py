@@ -6,11 +6,11 @@ from matplotlib.figure import Figure
 from matplotlib.text import Text
 
 from analysis.answers.exhibit_notes import WIDENED
-from analysis.documents.stored_answer.answer_table import answer_table
-from analysis.estimation.effects.mechanisms import NONE, attribute
 from analysis.estimation.estimators import level
+from analysis.estimation.mechanisms import NONE, attribute
 from analysis.estimation.quantities import mean_per_run
 from analysis.estimation.vocabulary import Measure
+from analysis.formats.answer_table import answer_table
 from tests.analysis.estimation.test_differences import arm, ends
 from tests.support.invented_results import invented
 from tests.support.toy_designs import toy_results

@@ -13,9 +13,9 @@ from matplotlib.text import Text
 import ceasefire
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_notes import SURVIVORS
-from analysis.documents.stored_answer.answer_files import answer_files
-from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.reported import Estimate
+from analysis.formats.answer_table import answer_table
+from analysis.results.exports.answer_files import answer_files
 from analysis.wording.limits import EARLY_EXPIRY, FEW_STATES, POSTPONED_WAR
 from analysis.wording.notes import ADJUSTED, Note, Rank
 from experiments.designs.study import load_study

@@ -9,8 +9,8 @@ import pytest
 
 from analysis.answers.asking.leading_effect import LeadingEffect
 from analysis.answers.exhibit_notes import POORLY_KNOWN
-from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.quantities import QUANTITIES, columns_needed
+from analysis.formats.answer_table import answer_table
 from analysis.results.study_results import Results
 from experiments.designs.study import parse_study
 

@@ -6,8 +6,8 @@ from matplotlib.figure import Figure
 
 import ceasefire
 from analysis.answers.totals import format_rate, yearly_rate
-from analysis.documents.effect_sections import build_sections
 from analysis.estimation.quantities import QUANTITIES
+from analysis.results.sections.effect_sections import build_sections
 from analysis.results.study_results import Results
 from analysis.wording.labels import TOTALS, total_warning
 from tests.support.invented_results import invented, with_target

@@ -12,11 +12,11 @@ import pytest
 import ceasefire
 from analysis.answers.advice import advice_notes
 from analysis.answers.exhibit_notes import TOO_FEW_RUNS
-from analysis.documents.stored_answer.answer_files import answer_files
 from analysis.estimation.reported import Estimate
 from analysis.estimation.runs_needed import chance_of_verdict, deciding_multiple
 from analysis.estimation.verdicts import SMALL_SHARE, Verdict, verdict_of
 from analysis.estimation.vocabulary import Measure
+from analysis.results.exports.answer_files import answer_files
 from analysis.results.quantity_results import QuantityResults
 from analysis.results.study_results import Results
 from analysis.results.talks.experiment import talks_experiment

@@ -14,7 +14,7 @@ from matplotlib.figure import Figure
 
 from analysis.charts.frame import house_style, rendered, words_in
 from analysis.charts.spread import draw_spread
-from analysis.estimation.effects.spread import NotableRun, empirical_distribution, notable_runs
+from analysis.estimation.spread import NotableRun, empirical_distribution, notable_runs
 from analysis.wording.labels import point_titles
 from experiments.sweep import compare_study
 from tests.support.command_line import ROOT, python

@@ -35,7 +35,7 @@ from experiments.settings.scenario import UKRAINE_ACTS, listed_frameworks, resol
 from experiments.sweep import compare_study, design_of
 from experiments.uncertainty.parameter_sets import ordered_draws, over_sets
 from experiments.versioning.identity import SEMANTICS
-from tests.analysis.estimation.effects.test_headline import runs_of
+from tests.analysis.estimation.test_headline import runs_of
 
 TYPES = tuple(VIOLATORS)
 USUAL = {

@@ -25,10 +25,10 @@ from analysis.documents.report.report_data import ReportContext, report_context
 from analysis.documents.report.report_files import write_report
 from analysis.documents.report.report_tables import columns_of, effect_tables, measured_table
 from analysis.estimation.point_columns import joined
+from analysis.formats.tables import Table, text_table
 from analysis.results.study_results import Results
 from analysis.storage.results_folder import open_unchecked
 from analysis.wording.named_numbers import Selector, read_numbers, round_significant
-from analysis.wording.tables import Table, text_table
 from ceasefire.publishing.trace import trace
 from environment.engine.compiler.kernel import ROOT
 from experiments.designs.study import load_study, override

@@ -12,19 +12,19 @@ import statsmodels.api as sm
 
 from analysis.charts.survival import draw_incidence, draw_survival
 from analysis.estimation.arms import Arm, blocks_of
-from analysis.estimation.effects.contrasts import KINDS, contrasts
-from analysis.estimation.effects.deterrence import effect_rows
-from analysis.estimation.effects.front import pareto_front
-from analysis.estimation.effects.heterogeneity import effect_slopes, homogeneity_test, interactions
-from analysis.estimation.effects.panel import build_panel
-from analysis.estimation.effects.precision import precision_table
-from analysis.estimation.effects.reach import REACHED, TOO_FEW, reach_table, response_curves
+from analysis.estimation.contrasts import KINDS, contrasts
+from analysis.estimation.deterrence import effect_rows
 from analysis.estimation.estimate_table import EstimateTable
 from analysis.estimation.estimates import FEWEST_BLOCKS, Paired, proportion, share_estimate
+from analysis.estimation.front import pareto_front
+from analysis.estimation.heterogeneity import effect_slopes, homogeneity_test, interactions
 from analysis.estimation.outcome_estimates import OutcomeEstimates
 from analysis.estimation.paired_runs import effect_on
+from analysis.estimation.panel import build_panel
+from analysis.estimation.precision import precision_table
 from analysis.estimation.quantities import QUANTITIES
 from analysis.estimation.quantity_estimates import estimate, estimate_change
+from analysis.estimation.reach import REACHED, TOO_FEW, reach_table, response_curves
 from analysis.estimation.survival.curves import (
     CAUSES,
     incidence_by_arm,

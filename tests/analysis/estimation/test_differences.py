@@ -8,7 +8,6 @@ from scipy import stats
 
 from analysis.estimation.arms import Arm
 from analysis.estimation.differences import absolute_difference
-from analysis.estimation.effects.mechanisms import estimate_effect
 from analysis.estimation.estimators import (
     difference,
     level,
@@ -16,6 +15,7 @@ from analysis.estimation.estimators import (
     relative_contrast,
     simultaneous_difference,
 )
+from analysis.estimation.mechanisms import estimate_effect
 from analysis.estimation.quantities import QUANTITIES
 from analysis.estimation.quantity_estimates import estimate_change
 from analysis.estimation.talks_quantities import TALKS_QUANTITIES

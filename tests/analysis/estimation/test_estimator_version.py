@@ -11,10 +11,10 @@ import pandas as pd
 import pytest
 
 import ceasefire
-from analysis.estimation.effects.deterrence import PARTS, effect_rows
-from analysis.estimation.effects.reach import find_threshold
+from analysis.estimation.deterrence import PARTS, effect_rows
 from analysis.estimation.estimate_table import FIRST_CASE, MONITORING_ONLY, OWN, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate
+from analysis.estimation.reach import find_threshold
 from analysis.estimation.vocabulary import Measure
 from analysis.evidence import patterns, signs
 from analysis.evidence.pattern_estimators import MEASURES

@@ -7,11 +7,11 @@ from pathlib import Path
 import numpy as np
 import pytest
 
-from analysis.documents.printed_details import detail_tables
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.estimators import level, split_gain
 from analysis.estimation.quantities import CHOICES, COURSES, OPTIONS, QUIET
+from analysis.results.sections.printed_details import detail_tables
 from analysis.results.study_results import Results
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.studies import as_study

@@ -12,11 +12,11 @@ import pytest
 from scipy import special
 
 from analysis.estimation.arms import Arm as Completed
-from analysis.estimation.effects.heterogeneity import homogeneity_test
-from analysis.estimation.effects.panel import Panel
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference
+from analysis.estimation.heterogeneity import homogeneity_test
 from analysis.estimation.paired_runs import effect_on
+from analysis.estimation.panel import Panel
 from analysis.estimation.quantities import HEADLINE_COLUMNS as MEASURED
 from analysis.estimation.residuals import (
     RESIDUAL_COLUMNS,

@@ -5,6 +5,7 @@ from collections import Counter
 
 import pytest
 
+from analysis.formats.terminal import story_text
 from analysis.one_run.choices import REASONS_TO_DECLINE
 from analysis.one_run.explanation import (
     chance_of_holding,
@@ -24,7 +25,6 @@ from analysis.one_run.history import (
 )
 from analysis.one_run.shortfall import shortfall
 from analysis.one_run.summary import LINES, _fitted_lines, outcome_lines
-from analysis.wording.terminal import story_text
 from ceasefire.api.single import run as single_run
 from ceasefire.page.request import CeasefireRequest, explanation, playback
 from environment.narration.choice_words import AGAINST

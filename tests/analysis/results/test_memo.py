@@ -15,8 +15,8 @@ from analysis.charts.case_chart import plot_cases
 from analysis.charts.case_rows import Case
 from analysis.charts.heading import WIDTH, add_heading
 from analysis.estimation.estimates import Estimate
-from analysis.results.exports.memo import ANNEX, AUTHORS, SOFTWARE, MemoEntry, memo_content
-from analysis.results.exports.word_document import TEXT_WIDTH
+from analysis.formats.memo import ANNEX, AUTHORS, SOFTWARE, MemoEntry, memo_content
+from analysis.formats.word_document import TEXT_WIDTH
 from analysis.results.result import Result
 from analysis.results.study_results import Results
 from environment.engine.compiler.kernel import ROOT

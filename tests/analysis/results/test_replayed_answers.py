@@ -17,8 +17,8 @@ import ceasefire
 from agents.russia import Russia
 from analysis.answers.asking import event_frame
 from analysis.answers.breakdown_exhibit import STATES
-from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.event_counts import COUNTED_COLUMNS
+from analysis.formats.answer_table import answer_table
 from analysis.storage import replays
 from analysis.wording.setting_words import setting_label
 from ceasefire import BadInput, CeasefireError, Results, count, quantity

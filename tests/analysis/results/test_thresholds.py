@@ -10,7 +10,7 @@ import pytest
 from matplotlib.figure import Figure
 
 import ceasefire
-from analysis.estimation.effects.reach import find_threshold
+from analysis.estimation.reach import find_threshold
 from analysis.estimation.reported import Estimate
 from analysis.results.study_results import Results
 from ceasefire.api.in_memory import results_in_memory

@@ -9,8 +9,8 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.documents.printed_details import harm_tables
 from analysis.results.sampled_results import SampledResults
+from analysis.results.sections.printed_details import harm_tables
 from analysis.results.study_results import Results
 from analysis.results.uncertainty import Uncertainty
 from environment.errors import BadInput

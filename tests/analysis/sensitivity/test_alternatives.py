@@ -8,7 +8,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.estimation.effects.panel import Panel
+from analysis.estimation.panel import Panel
 from analysis.results.study_results import Results
 from analysis.sensitivity.robustness import (
     NOTHING,

@@ -14,8 +14,8 @@ import pandas as pd
 import pytest
 
 from analysis.answers.patterns import Pattern
-from analysis.documents.stored_answer.answer_files import store_answer
 from analysis.estimation.paired_runs import relative_fall
+from analysis.results.exports.answer_files import store_answer
 from analysis.results.sample_analysis import Concluded, _regions
 from analysis.results.sampled_results import SampledResults
 from analysis.sensitivity.outputs import Outputs, outputs, relative

@@ -9,8 +9,8 @@ import pytest
 from matplotlib.figure import Figure
 
 from agents.talks.preferences import Preferences
-from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.talks_quantities import LISTED_QUANTITIES, talks_quantity
+from analysis.formats.answer_table import answer_table
 from analysis.results.several_quantities import answer_about
 from analysis.results.talks.experiment import talks_experiment
 from analysis.results.talks.terms_results import TermsResults

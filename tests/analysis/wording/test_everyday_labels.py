@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 import ceasefire
-from analysis.documents.stored_answer.answer_table import answer_table, case_table
+from analysis.formats.answer_table import answer_table, case_table
 from analysis.results.changes import ChangeResults
 from analysis.wording.setting_words import axis_label, compared_with_defaults, describe_settings, place_words
 from environment.talks.parameters import schema as talks_schema

@@ -15,9 +15,9 @@ from typing import Any
 import pyarrow.parquet as pq
 import pytest
 
-from analysis.documents.effect_sections import parts_section
-from analysis.documents.stored_answer.answer_files import store_answer
 from analysis.estimation.point_columns import varied, with_cells
+from analysis.results.exports.answer_files import store_answer
+from analysis.results.sections.effect_sections import parts_section
 from analysis.results.study_results import Results
 from analysis.storage.results_folder import open_unchecked
 from analysis.storage.stopping_rule import PrecisionRule

@@ -1,1 +1,0 @@
-"""Store a printed answer as files that a colleague can open."""

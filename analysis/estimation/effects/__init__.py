@@ -1,1 +1,0 @@
-"""Estimate, compare and test deterrence effects from stored runs."""

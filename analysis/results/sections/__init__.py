@@ -1,0 +1,1 @@
+"""The further tables that ``--all`` and ``ceasefire effects`` print."""

@@ -1,0 +1,272 @@
+"""The sections that ``ceasefire effects`` and ``--all`` print on request, each a table for one question.
+
+Titles, notes and columns are in effect_sections.toml; `analysis.results.study_results.Results` has the numbers.
+"""
+
+from __future__ import annotations
+
+import math
+import re
+import tomllib
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass, replace
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import pandas as pd
+
+from analysis.answers.totals import outcome_note
+from analysis.estimation.contrasts import CONTROL, MOST_POINTS, PAIRS
+from analysis.estimation.deterrence import PARTS, as_improvements, has_parts
+from analysis.estimation.estimate_table import ATTACKS, CALIBRATED
+from analysis.estimation.estimates import CONFIDENCE, FEW
+from analysis.estimation.heterogeneity import MOST_PERMUTED
+from analysis.estimation.point_columns import Row, cell, joined, with_parameters
+from analysis.estimation.quantities import HEADLINE, HOLDS, QUANTITIES
+from analysis.estimation.quantity_text import describe_period, format_measure
+from analysis.estimation.reported import ENDS
+from analysis.estimation.study_tables import headline_view
+from analysis.estimation.survival.hazards import MOST_ROWS as MOST_FITTED
+from analysis.estimation.vocabulary import improvement_sign
+from analysis.formats.tables import Columns, Table, json_rows, narrow_head
+from analysis.results.sections.reach_text import HALF, describe_target, reach_sentence
+from analysis.wording.labels import SHORT_NAMES, incentive_level
+from environment.support.formatting import MISSING, filled, fixed, format_points, typeset
+from experiments.designs.design import OBSERVE_ONLY
+from experiments.settings.plain_names import INCENTIVE, PLAIN_LEVELS, VIOLATOR
+
+if TYPE_CHECKING:
+    from analysis.results.study_results import Results
+
+
+WORDS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
+WITHOUT_OUTCOME = ("headline", "differences", "survival", "hazards")
+"""The sections that do not depend on the chosen outcome."""
+WIDTH = 0.05
+"""The default width of interval for which the required number of runs is reported."""
+SMALL = 0.001
+"""Smaller p-values are printed as ``< 0.001``."""
+MOST_ROWS = 40
+"""The maximum number of rows printed per table. Files and JSON output contain all rows."""
+
+
+@dataclass(frozen=True)
+class Section:
+    """One table of ``ceasefire effects``, with its heading and explanation.
+
+    Attributes
+    ----------
+    name
+        The key in JSON output, and the name of the exported file.
+    title, note
+        The heading, and a note on how to read the table.
+    frame
+        The complete data.
+    columns
+        For each printed heading, a function that formats a row's cell.
+    """
+
+    name: str
+    title: str
+    note: str
+    frame: pd.DataFrame
+    columns: Columns
+
+    def text(self) -> str:
+        """Return the heading, the note and the table's first rows as plain text."""
+        table = Table.by_row(self.frame.head(MOST_ROWS), self.columns).text()
+        more = max(0, len(self.frame) - MOST_ROWS)
+        left_out = (
+            f"\n... and {more} more rows; `ceasefire effects DIR --out` writes them all." if more else ""
+        )
+        note = "\n".join(map(filled, self.note.splitlines()))
+        return f"{self.title.upper()}\n{note}\n\n{table}{left_out}"
+
+    def records(self) -> list[dict[str, Any]]:
+        """Return all rows as dictionaries for JSON, with None for missing values."""
+        return json_rows(self.frame)
+
+
+def build_sections(
+    results: Results,
+    names: Iterable[str],
+    outcome: str | None = None,
+    width: float = WIDTH,
+    target: float = HALF,
+) -> list[Section]:
+    """Compute and return the named tables of ``ceasefire effects``, omitting empty ones.
+
+    Parameters
+    ----------
+    outcome
+        The outcome to analyse, by default the study's first.
+    width
+        The interval width for which the required number of runs is estimated.
+    target
+        The relative improvement that the table ``reach`` looks for.
+    """
+    measured = outcome or results.outcomes[0]
+    effects = results.effects(measured)
+    frames: Mapping[str, Callable[[], pd.DataFrame]] = {
+        "reach": lambda: results.reach(target, outcome),
+        "headline": lambda: with_parameters(headline_view(results.tables), results.study),
+        "differences": results.differences,
+        "contrasts": lambda: results.contrasts(CONTROL, measured),
+        "pairs": lambda: results.contrasts(PAIRS, measured),
+        "parts": lambda: as_improvements(effects),
+        "same": lambda: _homogeneity(results, measured),
+        "along": lambda: results.slopes(measured),
+        "interactions": lambda: results.interactions(measured),
+        "precision": lambda: results.precision(width, measured),
+        "front": lambda: results.front(measured),
+        "survival": results.survival,
+        "hazards": lambda: results.hazards().dropna(subset="ratio").reset_index(drop=True),
+    }
+    sign = improvement_sign(measured)
+    blanks: dict[str, Any] = {
+        **_outcome_blanks(measured),
+        "width": width,
+        "by": describe_target(target),
+        "until": "the last day of each arm"
+        if "scenario.days" in results.parameters
+        else f"day {results.horizon:g}",
+        "calibrated": results.basis == CALIBRATED,
+        "is_incentive_drawn": not (results.study.fixed_parameters or results.study.sets_violator()),
+        "can_add_incentives": not (
+            results.study.violators or results.study.sets_violator() or results.study.ranges()
+        ),
+        "confidence": CONFIDENCE,
+        "few": FEW,
+        "permuted": MOST_PERMUTED,
+        "points": MOST_POINTS,
+        "fitted": MOST_FITTED // 2,
+    }
+    blanks["comparisons"] = WORDS["comparisons"].format(**blanks)
+    # A section has its own note on what the effect means, and may reverse its sign.
+    made = ((name, frames[name]().drop(columns="effect_label", errors="ignore")) for name in names)
+    sections = [_section(name, frame, sign, blanks) for name, frame in made if len(frame)]
+    caution = outcome_note(results.wording, effects)
+    return [
+        replace(each, note=f"{each.note}\n{caution}")
+        if caution and each.name not in WITHOUT_OUTCOME
+        else each
+        for each in sections
+    ]
+
+
+def parts_section(effects: pd.DataFrame, outcome: str) -> Section:
+    """Return the section ``parts`` for the rows of a table of effects that are about one outcome."""
+    rows = as_improvements(joined(effects[effects["outcome"] == outcome]))
+    return _section("parts", rows, improvement_sign(outcome), _outcome_blanks(outcome))
+
+
+def _outcome_blanks(outcome: str) -> dict[str, Any]:
+    return {"outcome": outcome, "change": "fall" if improvement_sign(outcome) > 0 else "rise"}
+
+
+def _homogeneity(results: Results, outcome: str) -> pd.DataFrame:
+    tested = results.homogeneity_test(outcome)
+    return pd.DataFrame([vars(tested)]) if len(results.panel(outcome)) > 1 else pd.DataFrame()
+
+
+def _section(name: str, frame: pd.DataFrame, sign: int, blanks: Mapping[str, Any]) -> Section:
+    words = WORDS[name]
+    columns: dict[str, Callable[[Row], str]]
+    columns = {head: partial(_cell, column=column, sign=sign) for head, column in words["columns"].items()}
+    if INCENTIVE in columns:
+        columns[INCENTIVE] = lambda row: incentive_level(row[VIOLATOR], blanks["is_incentive_drawn"])
+    note = words["note"]
+    if name == "headline":
+        if (frame["arm"] == OBSERVE_ONLY).sum() > frame["violator"].nunique():
+            note += words["baselines"]
+        if blanks["can_add_incentives"]:
+            note += words["others"]
+        year = describe_period(float(frame["days"].max()))
+        columns |= {
+            narrow_head(each.head.format(year=year)): partial(format_measure, each)
+            for each in HEADLINE
+            if each.key in frame
+        }
+    elif name == "differences":
+        columns |= {
+            "quantity": lambda row: QUANTITIES[row["quantity"]].head.format(year="").strip(),
+            "difference": _difference,
+        }
+        if blanks["calibrated"]:
+            columns["90% interval over\nparameter sets"] = _interval_over_sets
+    elif name == "reach":
+        columns["answer"] = reach_sentence
+    elif (name == "pairs" and len({*frame["point"], *frame["other"]}) > MOST_POINTS) or (
+        name == "hazards" and frame["runs"].max() == MOST_FITTED // 2
+    ):
+        note += words["limited"]
+    elif name == "parts" and not has_parts(frame):
+        note = words["not_split"]
+        columns = {head: column for head, column in columns.items() if head not in PARTS}
+    return Section(name, words["title"].format(**blanks), note.format(**blanks), frame, columns)
+
+
+def _in_unit(row: Row, value: float) -> str:
+    """Format a difference in attacks per year, or in percentage points for any other quantity."""
+    return (
+        fixed(value, 2)
+        if row["quantity"] == ATTACKS
+        else format_points(value, 1 if row["quantity"] == HOLDS else 2)
+    )
+
+
+def _difference(row: Row) -> str:
+    value, low, high = (row["difference" + end] for end in ENDS)
+    if math.isnan(value):
+        return "-"
+    interval = "" if math.isnan(low) else f" [{_in_unit(row, low)}, {_in_unit(row, high)}]"
+    text = _in_unit(row, value)
+    sign = "+" if float(text) > 0 else ""
+    return f"{sign}{text}{interval}"
+
+
+def _interval_over_sets(row: Row) -> str:
+    low, high = row["likely_low"], row["likely_high"]
+    return "-" if math.isnan(low) else f"{_in_unit(row, low)} to {_in_unit(row, high)}"
+
+
+def _cell(row: Row, column: str | Mapping[str, Any], sign: int) -> str:
+    """Format one cell of a row according to its column's specification in effect_sections.toml."""
+    if isinstance(column, str):
+        column = {"value": column}
+    if "text" in column:
+        return str(column["text"]).format(
+            **{str(key): _plain_names(cell(value)) for key, value in row.items()}
+        )
+    name = column.get("value", "")
+    value = row[name] if name else math.nan
+    if isinstance(value, bool):
+        return "yes" if value else "no"
+    if not isinstance(value, float):
+        return _plain_names(str(value))
+    if math.isnan(value) and "missing" in column:
+        return str(row[column["missing"]])
+    if column.get("form") == "p":
+        return f"< {SMALL:g}" if value < SMALL else fixed(value, 3)
+    write = _count if column.get("form") == "count" else partial(rounded, digits=column.get("digits", 3))
+    turned = sign if column.get("signed") else 1
+    ends = column.get("interval", (f"{name}_low", f"{name}_high"))
+    low, high = (turned * row.get(end, math.nan) for end in ends[::turned])
+    interval = "" if math.isnan(low) else f"[{write(low)}, {write(high)}]"
+    return f"{write(turned * value)} {interval}".rstrip() if name else interval
+
+
+def _plain_names(label: str) -> str:
+    """Return the label of a design point with the names that readers know its framework and incentive by."""
+    names = SHORT_NAMES | PLAIN_LEVELS | {VIOLATOR: INCENTIVE}
+    return "".join(names.get(part, part) for part in re.split(r"([,;] ?)", label))
+
+
+def rounded(value: float, digits: int) -> str:
+    """Format a number with fixed decimals, or as "beyond" if it is infinite, meaning outside the simulated range."""
+    return "beyond" if math.isinf(value) else fixed(value, digits)
+
+
+def _count(value: float) -> str:
+    return typeset(value, 0) if math.isfinite(value) else MISSING if math.isnan(value) else "unknown"
