@@ -44,6 +44,8 @@ SERIALS: dict[str, tuple[str, Literal["D", "ms"]]] = {
 """Patterns for numeric dates (Excel, pandas JSON), each with its epoch and unit."""
 DAY_AND_MONTH = r"^\D*(?P<first>\d\d?)(?P<mark>[-/.])\s*(?P<second>\d\d?)[-/.]\s*\d\d"
 """Pattern for a date that starts with its day and month as numbers, in either order."""
+SHORT_YEAR_FIRST = r"^\D*(?P<year>\d\d)[-/.]\s*(?:0?[1-9]|1[0-2])[-/.]\s*(?P<day>0[1-9]|[12]\d|3[01])\D*$"
+"""Pattern for a date that may be a year of two digits, a month and a day."""
 ENCODINGS = ["cp1251", "cp1252"]
 """The encodings that Windows uses for Cyrillic and Western text. With more candidates, short files are misread."""
 SAMPLED_LINES = 1000
@@ -69,12 +71,13 @@ def parse_dates(texts: Sequence[str]) -> NDArray[Any]:
     Raises
     ------
     BadInput
-        If the dates leave the order of day and month in doubt.
+        If the dates leave the order of day, month and year in doubt, or a spreadsheet has converted only some.
     """
     cells = pd.Series(texts, dtype="str").str.normalize("NFKC")
     codes, different = pd.factorize(cells.str.replace(TIME, "", regex=True).str.strip())
     plain = pd.Series(different)
     year_first = plain.str.match(r"\d{4}")
+    _check_year_is_last(plain[plain.str.contains(r"\d\d?[-/.]\s*\d\d?[-/.]") & ~year_first])
     days = _dates(plain, day_first=False)
     if _is_day_first(plain[~year_first & days.notna()]):
         days = days.where(year_first, _dates(plain, day_first=True))
@@ -82,7 +85,34 @@ def parse_dates(texts: Sequence[str]) -> NDArray[Any]:
     for form, (origin, unit) in SERIALS.items():
         serials = plain[plain.str.fullmatch(form)].astype(float)
         days[serials.index] = pd.to_datetime(serials // 1, unit=unit, origin=origin).dt.floor("D")
+    _check_converted_alike(plain[days.notna()], days.dropna())
     return days.to_numpy()[codes]
+
+
+def _check_year_is_last(dates: pd.Series[str]) -> None:
+    """Raise `BadInput` if dates such as 25-06-12 may start with the year, since their last number varies more."""
+    parts = dates.str.extract(SHORT_YEAR_FIRST).dropna()
+    if len(parts) > 0.9 * len(dates) and parts["day"].nunique() > parts["year"].nunique():
+        allowed = (
+            "dates like 2021-07-05, because it is ambiguous whether a year of two digits comes first or last"
+        )
+        raise BadInput("date", dates[parts.index[0]], allowed)
+
+
+def _check_converted_alike(texts: pd.Series[str], days: pd.Series[Any]) -> None:
+    """Raise `BadInput` if the days up to the 12th are written in one form, and the later ones in another.
+
+    A spreadsheet that expects the other order of day and month leaves the later days as text, and swaps the rest.
+    """
+    is_left, is_early = texts.str.match(DAY_AND_MONTH), days.dt.day <= 12
+    is_swapped = ~is_left & (days.dt.day != days.dt.month)
+    late_texts = texts[is_left & ~is_early]
+    if len(late_texts) and is_early[~is_left].all() and is_swapped.sum() > (is_left & is_early).sum():
+        allowed = (
+            f"dates in one form, but this file also has {late_texts.iloc[0]!r}. A spreadsheet seems to have converted "
+            "only the days up to the 12th, which swaps day and month. Use the original file, or import dates as text"
+        )
+        raise BadInput("date", texts[is_swapped].iloc[0], allowed)
 
 
 def _dates(texts: pd.Series[str], day_first: bool) -> pd.Series[Any]:
@@ -183,7 +213,7 @@ def unified_names(column: pd.Series[Any]) -> NDArray[Any]:
     """Return each name in its most frequent spelling, ignoring case, spaces and a final period; empty if missing."""
     codes, texts = pd.factorize(column, use_na_sentinel=False)
     names = [" ".join(normalize("NFC", str(text)).split()) for text in texts]
-    keys = [normalize("NFKC", name).replace(" ", "").rstrip(".\0").casefold() for name in names]
+    keys = [normalize("NFKC", name).replace(" ", "").rstrip(".").casefold() for name in names]
     usual = dict.fromkeys(MISSING, "")
     for place in np.argsort(-np.bincount(codes), kind="stable"):
         usual.setdefault(keys[place], names[place])

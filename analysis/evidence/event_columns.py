@@ -49,6 +49,8 @@ GED = {
 """Column positions in UCDP's event files, for releases that have no header row."""
 DATES = "dates named event_date (ACLED), date_start (UCDP) or date"
 DATED = re.compile(r"\d{4}-\d\d-\d\d")
+CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
+"""The codes that command a terminal, or change the direction of the text that follows."""
 PAGE = 5000
 """The default number of events in one page of ACLED's API."""
 
@@ -121,7 +123,15 @@ def cell_text(cell: Any) -> str:
     """Return a cell as text. Fractions get six decimals, because three could be mistaken for thousands."""
     if isinstance(cell, float | Decimal | np.floating):
         return f"{cell:.6f}".removesuffix(".000000")
-    return str(cell)
+    return without_controls(str(cell))
+
+
+def without_controls(text: str) -> str:
+    """Return a text on one line, with its control codes spelled out so that no terminal or document obeys them."""
+    if text.isprintable():
+        return text
+    one_line = " ".join(text.rstrip("\0").split())
+    return CONTROL.sub(lambda code: code[0].encode("unicode_escape").decode(), one_line)
 
 
 def _categories(texts: list[str], codes: Any) -> Any:

@@ -16,6 +16,7 @@ from typing import IO, Any, cast
 
 import pandas as pd
 from pyarrow import ArrowException, parquet
+from python_calamine import CalamineError
 
 from analysis.evidence.event_cells import encoding_of
 from analysis.evidence.event_columns import (
@@ -59,8 +60,6 @@ def read_events_file(path: str | os.PathLike[str]) -> pd.DataFrame:
     BadInput
         If the file cannot be read, is too large, has no column of dates, or contains an API's error reply.
     """
-    from python_calamine import CalamineError
-
     where, path = str(path), user_path(path, "file")
     note_input(path)
     try:

@@ -14,7 +14,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from analysis.evidence.event_columns import DATES, known_columns, read_frames
+from analysis.evidence.event_columns import DATES, known_columns, read_frames, without_controls
 from environment.errors import BadInput
 from environment.support.file_limits import parsed
 
@@ -96,7 +96,9 @@ def read_json(text: str, where: str) -> pd.DataFrame:
         elif all(isinstance(column, list | dict) for column in value.values()):
             rows = [*pd.DataFrame(value).to_dict("records")]
         records += [value] if rows is None else rows
-    restrictions = list(dict.fromkeys(note for page in pages for note in _restrictions(page.reply)))
+    restrictions = list(
+        dict.fromkeys(without_controls(note) for page in pages for note in _restrictions(page.reply))
+    )
     if restrictions and not records:
         raise BadInput("file", "no rows", f"a reply with events; {'; '.join(restrictions)}", where=where)
     frame = pd.DataFrame(records, dtype=object)

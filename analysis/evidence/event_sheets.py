@@ -10,9 +10,10 @@ from typing import IO, Any
 
 import numpy as np
 import pandas as pd
+from python_calamine import CalamineWorkbook, CellError, SheetTypeEnum, SheetVisibleEnum
 
 from analysis.evidence.event_cells import parse_dates
-from analysis.evidence.event_columns import CHUNK, TOP, find_header, join_parts, no_dates_error
+from analysis.evidence.event_columns import CHUNK, OTHER, TOP, find_header, join_parts, no_dates_error
 from environment.errors import BadInput
 from environment.support.file_limits import MOST_CELLS
 from environment.support.formatting import listed
@@ -45,10 +46,7 @@ def read_workbook(file: IO[bytes], where: str) -> pd.DataFrame:
 
     A sheet continues the table if it has the same columns and repeats no event ID or, without IDs, no day.
     If the workbook has several sheets with content, ``attrs["notes"]`` says what happened to each.
-    ``attrs["hides_errors"]`` is set, because Calamine returns error cells such as #REF! as empty text.
     """
-    from python_calamine import CalamineWorkbook, SheetTypeEnum, SheetVisibleEnum
-
     tables: dict[str, pd.DataFrame] = {}
     left_out: dict[str, str] = {}
     file.seek(0)
@@ -58,8 +56,8 @@ def read_workbook(file: IO[bytes], where: str) -> pd.DataFrame:
                 continue
             if about.visible != SheetVisibleEnum.Visible:
                 left_out[about.name] = "hidden"
-            elif (sheet := book.get_sheet_by_name(about.name)).height:
-                table = _read_sheet(iter(sheet.iter_rows()), where)
+            elif (sheet := book.get_sheet_by_name(about.name, load_merged_cells=False)).height:
+                table = _read_sheet(iter(sheet.iter_rows(preserve_errors=True)), where)
                 if table is None:
                     left_out[about.name] = "no rows with dates"
                 else:
@@ -68,7 +66,6 @@ def read_workbook(file: IO[bytes], where: str) -> pd.DataFrame:
         raise no_dates_error(f"sheets {_with_reasons(left_out)}" if left_out else "empty sheets", where)
     chosen, rejected = _choose(tables)
     whole = join_parts((tables[name] for name in chosen), where) if chosen[1:] else tables[chosen[0]]
-    whole.attrs["hides_errors"] = True
     left_out |= rejected
     if left_out or chosen[1:]:
         note = f"read the {'sheets' if chosen[1:] else 'sheet'} {listed([repr(name) for name in chosen])}"
@@ -82,11 +79,23 @@ def _read_sheet(rows: Iterator[list[Any]], where: str) -> pd.DataFrame | None:
     columns, first = find_header(top)
     if not columns:
         return None
-    cells = ([row[place] for place in columns.values()] for row in itertools.chain(top[first:], rows))
+    cells = (
+        [_cell(row[place], name) for name, place in columns.items()]
+        for row in itertools.chain(top[first:], rows)
+    )
     if (first_row := next(cells, None)) is None:
         return None
     parts = itertools.batched(itertools.chain([first_row], cells), CHUNK)
     return join_parts((pd.DataFrame(part, columns=[*columns], dtype=object) for part in parts), where)
+
+
+def _cell(value: Any, column: str) -> Any:
+    """Return a cell's value. An error such as #N/A is an unreadable date or count, and is empty in other columns."""
+    if not isinstance(value, CellError):
+        return value
+    if column in ("date", "week", "number") or column.startswith(OTHER):
+        return f"the error {value.value}"
+    return ""
 
 
 def _choose(tables: Mapping[str, pd.DataFrame]) -> tuple[list[str], dict[str, str]]:

@@ -73,8 +73,6 @@ CELL = 0.5  # degrees, as in PRIO-GRID
 FEW_BEFORE = 20
 BEFORE = (14, 28, 56)
 """Candidate lengths of the pre-truce period in days; the shortest with `FEW_BEFORE` violations is used."""
-EMPTY_OR_ERROR = "an empty cell or an error such as #REF!"
-"""Stands for such a cell of a workbook, where the two cannot be told apart."""
 LARGEST_COUNT = 10_000_000
 """Largest count of violations that is accepted in one row."""
 
@@ -193,8 +191,6 @@ def _interpret(columns: pd.DataFrame, start: date, countries: Sequence[str]) -> 
     events = Events(notes=list(columns.attrs.get("notes", ())))
     columns = columns.rename(columns={"week": "date"}) if weekly else columns
     day = _dates(columns["date"])
-    if hides_errors := bool(columns.attrs.get("hides_errors")):
-        columns = columns.assign(date=_dates_with_errors(columns, day))
     lost = columns["date"][np.isnat(day) & ~_missing(columns["date"])]
     if len(lost) > _tolerated_errors(len(day)) or np.isnat(day).all():
         allowed = "dates with a year, like 2021-07-05 or 5 July 2021"
@@ -211,8 +207,6 @@ def _interpret(columns: pd.DataFrame, start: date, countries: Sequence[str]) -> 
     usable = _plausible_dates(columns["date"], day, start, events.notes)
     usable[usable] = weekly or _without_duplicates(columns[usable], events.notes)
     columns, day = columns[usable], day[usable]
-    if hides_errors and "number" in columns:
-        columns = columns.assign(number=columns["number"].astype("str").replace("", EMPTY_OR_ERROR))
     number = _numbers(columns, events.notes)
     events.weekly = weekly or ("number" in columns and _is_weekly(day, events.notes))
     length = np.full(len(day), WEEK) if events.weekly else _lengths(columns, day)
@@ -250,16 +244,6 @@ def _each(column: pd.Series[Any], function: Callable[[list[str]], Any], dtype: A
 
 def _dates(column: pd.Series[Any]) -> NDArray[Any]:
     return _each(column, parse_dates, "datetime64[s]").astype("datetime64[D]")
-
-
-def _dates_with_errors(columns: pd.DataFrame, day: NDArray[Any]) -> pd.Series[Any]:
-    """Return a workbook's dates, with `EMPTY_OR_ERROR` where a row without one stands in for missing days."""
-    days = pd.Series(day, columns.index)
-    in_gap = (days.bfill() - days.ffill()).abs() > pd.Timedelta(days=1)
-    is_empty = columns == ""
-    return (
-        columns["date"].astype("str").mask(in_gap & is_empty["date"] & ~is_empty.all(axis=1), EMPTY_OR_ERROR)
-    )
 
 
 def _mapped(column: pd.Series[Any], function: Callable[[str], Any], dtype: Any) -> NDArray[Any]:

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import io
+import json
 import random
+import re
 from datetime import date
 
 import pandas as pd
@@ -121,7 +123,7 @@ def test_error_cells_of_a_workbook_are_not_quiet_days(heading, column, error, re
     dice = random.Random(error)
     rows = table(dice).rename(columns={"count": heading})
     broken = dice.sample(range(1, len(rows) - 1), 1 if column else 3)  # two unreadable dates are tolerated
-    with pytest.raises(BadInput, match="error such as #REF!"):
+    with pytest.raises(BadInput, match=re.escape(f"the error {error}")):
         read(workbook(rows, dict.fromkeys(broken, error), column))
 
 
@@ -131,3 +133,77 @@ def test_undated_totals_of_a_workbook_are_left_out(read):
     events = read(workbook(pd.concat([rows, totals]).sort_index()))
     assert observed(events) == by_day(rows["date"], rows["count"])
     assert events.notes == ["left out 4 rows without a date"]
+
+
+@pytest.mark.quick_cases(1)
+@pytest.mark.parametrize("seed", range(4))
+def test_blank_counts_of_a_workbook_read_as_in_a_csv_file(seed, read):
+    dice = random.Random(seed)
+    rows = table(dice).astype({"count": "Int64"})
+    rows.loc[dice.sample(range(len(rows)), 5), "count"] = None
+    filled, events, clean = rows.dropna(), read(workbook(rows)), read(rows.to_csv(index=False))
+    assert observed(events) == by_day(filled["date"], filled["count"])
+    assert events.notes == clean.notes == ["no count in 5 rows, taken as no violation"]
+
+
+def test_error_cells_are_neither_places_nor_equal_ids(read):
+    rows = table(random.Random(1)).assign(place="Orlun", id=lambda rows: rows.index)
+    for column, lost in ((2, rows["count"][:3].sum()), (3, 0)):
+        events = read(workbook(rows, dict.fromkeys(range(3), "#REF!"), column))
+        assert observed(events) == by_day(rows["date"], rows["count"])
+        assert events.regions == {"Orlun": rows["count"].sum() - lost}
+
+
+def half_converted(rows, spelling):
+    """Return a table as a spreadsheet opens it that expects the other order of day and month."""
+    dates = [
+        day.replace(month=day.day, day=day.month) if day.day <= 12 else day.strftime(spelling)
+        for day in rows["date"]
+    ]
+    return rows.assign(date=pd.Series(dates, rows.index, object))
+
+
+@pytest.mark.quick_cases(2)
+@pytest.mark.parametrize("seed", range(18))
+def test_dates_that_a_spreadsheet_has_half_converted_are_refused(seed, read):
+    dice = random.Random(seed)
+    rows = table(dice).sample(frac=dice.choice([0.6, 1]), random_state=seed)
+    opened = half_converted(rows, ["%d/%m/%Y", "%m/%d/%Y", "%d.%m.%y"][seed % 3])
+    for content in (workbook(opened), opened.to_csv(index=False)):
+        with pytest.raises(BadInput, match="converted only the days up to the 12th"):
+            read(content)
+
+
+@pytest.mark.quick_cases(2)
+@pytest.mark.parametrize("seed", range(12))
+def test_a_workbook_that_mixes_dates_and_text_at_random_is_read(seed, read):
+    dice = random.Random(seed)
+    rows, share = table(dice), dice.choice([0.02, 0.5, 0.9])
+    dates = [day if dice.random() < share else day.strftime("%d/%m/%Y") for day in rows["date"]]
+    events = read(workbook(rows.assign(date=pd.Series(dates, dtype=object))))
+    assert observed(events) == by_day(rows["date"], rows["count"])
+
+
+@pytest.mark.quick_cases(2)
+@pytest.mark.parametrize("seed", range(12))
+def test_a_short_year_in_front_is_refused_as_ambiguous(seed, read):
+    dice = random.Random(seed)
+    rows = table(dice).head(dice.choice([9, 90]))
+    spelling = ["%y-%m-%d", "%y/%m/%d", "%y.%m.%d %H:%M"][seed % 3]
+    with pytest.raises(BadInput, match="whether a year of two digits comes first or last"):
+        read(rows.to_csv(index=False, date_format=spelling))
+
+
+@pytest.mark.quick_cases(1)
+@pytest.mark.parametrize(
+    ("code", "shown"), [("\x1b[31m", r"\x1b[31m"), ("\x9b2J", r"\x9b2J"), ("\u202e", r"\u202e"), ("\r", " ")]
+)
+def test_control_codes_in_an_event_file_stay_text(code, shown, read):
+    name, plain = f"Or{code}lun", f"Or{shown}lun"
+    rows = [
+        {"event_date": "2021-07-01", "event_type": kind, "country": name, "admin1": name}
+        for kind in ("Battles", name)
+    ]
+    events = read(json.dumps({"data": rows, "data_query_restrictions": {name: 1}}))
+    assert (events.country, events.regions, events.others) == (plain, {plain: 1}, {plain: 1})
+    assert f"restricted by {plain}" in events.notes[0]
