@@ -17,6 +17,7 @@ import shlex
 import shutil
 import signal
 import sys
+import threading
 import time
 import unicodedata
 from collections.abc import Iterable, Iterator
@@ -26,6 +27,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, TextIO
 
 if TYPE_CHECKING:
+    from multiprocessing.forkserver import ForkServer
     from socket import socket
 
 WINDOWS, MACOS = "win32", "darwin"
@@ -312,8 +314,10 @@ def limit_memory(extra: int) -> None:
 CREATE_NEW_PROCESS_GROUP, CREATE_NO_WINDOW = 0x200, 0x8000000
 
 
-def start_fork_server(preload: list[str]) -> str:
-    """Start the server from which workers are forked, if possible, and return the start method for workers.
+def start_fork_server(preload: list[str]) -> ForkServer | None:
+    """Start a server from which workers are forked, if possible, and return it.
+
+    It is not Python's shared server, from which the user's own pools would inherit its environment and signal mask.
 
     Parameters
     ----------
@@ -322,21 +326,43 @@ def start_fork_server(preload: list[str]) -> str:
 
     Returns
     -------
-    str
-        ``forkserver``, or ``spawn`` where there can be no server: Windows cannot fork, the system libraries of macOS
-        may crash in a forked process, and the server's socket cannot be created in a ``TMPDIR`` with a long path.
+    ForkServer or None
+        None where there can be no server: Windows cannot fork, the system libraries of macOS may crash in a forked
+        process, and the server's socket cannot be created in a ``TMPDIR`` with a long path.
     """
     if SYSTEM in (WINDOWS, MACOS):
-        return "spawn"
+        return None
     from multiprocessing import forkserver
 
-    forkserver.set_forkserver_preload(preload)
+    server = forkserver.ForkServer()
+    server.set_forkserver_preload(preload)
     try:
         with interrupts_blocked():
-            forkserver.ensure_running()
+            server.ensure_running()
     except OSError:
-        return "spawn"
-    return "forkserver"
+        return None
+    return server
+
+
+@contextmanager
+def forking_from(server: ForkServer | None) -> Iterator[None]:
+    """Make this thread's ``forkserver`` processes come from a given server. `multiprocessing` has no such option."""
+    if server is None:
+        yield
+        return
+    forkserver: Any = import_module("multiprocessing.forkserver")
+    shared, thread = forkserver.connect_to_new_process, threading.get_ident()
+
+    def connect(descriptors: list[int]) -> Any:
+        if threading.get_ident() == thread:
+            return server.connect_to_new_process(descriptors)
+        return shared(descriptors)
+
+    forkserver.connect_to_new_process = connect
+    try:
+        yield
+    finally:
+        forkserver.connect_to_new_process = shared
 
 
 @contextmanager

@@ -1,4 +1,4 @@
-"""A sweep runs inside the user's own pool, however that was started."""
+"""A sweep runs inside the user's own pool, however that was started, and leaves later pools as they were."""
 
 from __future__ import annotations
 
@@ -68,3 +68,33 @@ def test_other_threads_find_the_scripts_names_while_a_worker_starts(monkeypatch)
         assert pickle.loads(pickle.dumps(own)) is own
         assert sys.modules["__main__"].__file__ is None
     assert (sys.modules["__main__"], multiprocessing.get_start_method(allow_none=True)) == before
+
+
+LATER_POOL = """
+import multiprocessing, os, signal, sys
+from concurrent.futures import ProcessPoolExecutor
+
+def inherited():
+    variables = {name: value for name, value in os.environ.items() if name.startswith("PYTHON")}
+    return signal.pthread_sigmask(signal.SIG_BLOCK, []), variables, sys.flags.safe_path, "colorsys" in sys.modules
+
+if __name__ == "__main__":
+    from experiments.running.workers import Worker
+
+    blocked, variables, safe_path, _ = inherited()
+    multiprocessing.set_forkserver_preload(["colorsys"])
+    for _ in range(2):  # before and after the user's own server has started
+        worker = Worker("math:sqrt", 2**30)
+        assert worker.receive(120, lambda: True) is None
+        worker.end()
+        with ProcessPoolExecutor(1, multiprocessing.get_context("forkserver")) as pool:
+            assert pool.submit(inherited).result() == (blocked, variables, safe_path, True)
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform != "linux", reason="forks")
+def test_the_users_later_pool_inherits_nothing_from_our_workers(tmp_path, env):
+    (tmp_path / "script.py").write_text(LATER_POOL, "utf-8")
+    ended = finish([sys.executable, "script.py"], env, cwd=tmp_path)
+    assert ended.returncode == 0, ended.stderr
