@@ -23,9 +23,9 @@ import numpy as np
 import pandas as pd
 from scipy import special
 
+from analysis.estimation.estimate_table import MONITORING_ONLY
 from analysis.estimation.estimates import (
     CONFIDENCE,
-    Estimate,
     Floats,
     Paired,
     blank_unreliable,
@@ -35,7 +35,7 @@ from analysis.estimation.estimates import (
     t_quantile,
 )
 from analysis.estimation.outcome_estimates import OutcomeEstimates
-from analysis.estimation.panel import Panel, estimate_columns, matched, paired_estimates
+from analysis.estimation.panel import Panel, estimate_columns, matched
 from experiments.running.progress import if_long
 
 CONTROL, PAIRS = "observe-only", "pairs"
@@ -86,7 +86,7 @@ def contrasts(table: Panel, estimates: OutcomeEstimates, kind: str = CONTROL) ->
         ``deciding`` is the effective sample size. Below 10 pairs or 2 blocks, the row has no simultaneous interval
         and no p-values. Identical arms have none either, and do not count as a comparison.
     """
-    influences = paired_estimates(table, estimates.outcome)
+    influences = table.effects
     first: Sequence[int] = range(len(table))
     if kind == PAIRS:
         places = list(pairwise(first) if len(first) > MOST_POINTS else combinations(first, 2))
@@ -102,8 +102,10 @@ def contrasts(table: Panel, estimates: OutcomeEstimates, kind: str = CONTROL) ->
     else:
         differences = [estimates.difference(point) for point in table.points]
         effects = [estimates.effect(point) for point in table.points]
-        ratios = [Estimate(1 - each.value, 1 - each.high, 1 - each.low) for each in effects]
-        second_labels = [CONTROL] * len(table)
+        ratios = [estimates.ratio(point) for point in table.points]
+        second_labels = [CONTROL if estimates.baseline == MONITORING_ONLY else estimates.baseline] * len(
+            table
+        )
         second_points = [-1] * len(table)  # the baseline is not a design point
     tested = matched(influences, effects)
     joint = simultaneous_intervals(tested)

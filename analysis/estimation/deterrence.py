@@ -8,6 +8,7 @@ immediate deterrence and denial, which add up to the effect. They use the replic
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
@@ -27,11 +28,9 @@ from analysis.estimation.estimates import (
     Floats,
     Paired,
 )
-from analysis.estimation.outcome_estimates import OutcomeEstimates
+from analysis.estimation.outcome_estimates import OutcomeEstimates, improvement_sign, outcome_of_column
 from analysis.estimation.paired_runs import arms_by_point
 from analysis.estimation.point_columns import joined, place_cells
-from analysis.estimation.residuals import adjusted_outcome
-from analysis.estimation.vocabulary import improvement_sign
 from environment.errors import BadInput, nearest
 from experiments.designs.design import FULL, OBSERVE_ONLY
 from experiments.designs.study import NESTED
@@ -120,14 +119,21 @@ def effects_in(table: EstimateTable, runs: pd.DataFrame, outcomes: Sequence[str]
             raise BadInput(
                 f"outcomes.{number}", outcome, ", ".join(allowed), where="study", nearest=suggestion
             )
+    return effects_on(
+        {outcome: OutcomeEstimates(table, outcome_of_column(outcome)) for outcome in outcomes}, runs
+    )
+
+
+def effects_on(outcomes: Mapping[str, OutcomeEstimates], runs: pd.DataFrame) -> pd.DataFrame:
+    """Return the table of `effects_in` for the estimates of any outcomes, which are given by their names."""
+    table = next(iter(outcomes.values())).table
     nested = [arm for arm in NESTED if arm in set(runs["arm"])]
     arms = arms_by_point(runs, nested)
     design = runs.drop_duplicates("point").set_index("point")
     days = OutcomeEstimates(table, "days_survived")
     shared_columns = {point: _time_and_risk(days, point) for point in arms}
     rows = []
-    for outcome in outcomes:
-        estimates = OutcomeEstimates(table, outcome)
+    for outcome, estimates in outcomes.items():
         for point in if_long(arms, f"estimating effects on {outcome}", "point"):
             settings = {key: design.at[point, key] for key in table.parameters}
             row = {
@@ -135,7 +141,7 @@ def effects_in(table: EstimateTable, runs: pd.DataFrame, outcomes: Sequence[str]
                 **place_cells(settings),
                 "outcome": outcome,
             }
-            row |= _effect_columns(estimates.effect(point), arms[point], outcome)
+            row |= _effect_columns(estimates, point, arms[point])
             rows.append(row | shared_columns[point] | {"point": point})
     return pd.DataFrame(rows)
 
@@ -179,15 +185,18 @@ def effect_file(table: pd.DataFrame) -> pd.DataFrame:
     return joined(table)[list(COLUMNS)]
 
 
-def _effect_columns(effect: Estimate, arms: Mapping[str, Runs], outcome: str) -> dict[str, Any]:
+def _effect_columns(estimates: OutcomeEstimates, point: int, arms: Mapping[str, Runs]) -> dict[str, Any]:
     """Return the columns of an effect and of its parts."""
+    effect = estimates.effect(point)
     paired, _ = common_replications([arms[FULL], arms[OBSERVE_ONLY]])
     row = {"effect": effect.value, "low": effect.low, "high": effect.high}
     row |= {"runs": len(paired["replication"]), "error": effect.error}
     parts = dict.fromkeys(PARTS, NOTHING)
-    if effect.is_known and all(arm in arms for arm in NESTED):
+    is_divisible = not (estimates.measure.needs_baselines or estimates.is_replayed)
+    if effect.is_known and is_divisible and all(arm in arms for arm in NESTED):
+        framework, _ = estimates.arms(point)
         nested_runs = common_replications([arms[arm] for arm in (OBSERVE_ONLY, *NESTED)])
-        levels = [adjusted_outcome(runs, outcome) for runs in nested_runs]
+        levels = [estimates.by_run(replace(framework, runs=runs)) for runs in nested_runs]
         blocks = blocks_of(nested_runs[0])
         for part, (upper, lower) in zip(PARTS, pairwise(levels), strict=True):
             parts[part] = effect_part(upper, lower, control=levels[0], few=FEW, blocks=blocks)

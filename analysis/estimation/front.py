@@ -13,11 +13,9 @@ import numpy as np
 import pandas as pd
 
 from analysis.estimation.contrasts import CHUNK, SEED
-from analysis.estimation.deterrence import DIRECT_WAR
 from analysis.estimation.estimates import CONFIDENCE, Floats, block_sums, too_few_blocks
-from analysis.estimation.outcome_estimates import OutcomeEstimates
+from analysis.estimation.outcome_estimates import OutcomeEstimates, improvement_sign
 from analysis.estimation.panel import Panel, estimate_columns
-from analysis.estimation.vocabulary import improvement_sign
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -99,22 +97,17 @@ def _bootstrap_front(panel: Panel, outcome: str, seed: int) -> tuple[Floats, Flo
     random = np.random.default_rng(seed)
     on_front = np.zeros(point_count)
     dominance = np.zeros((point_count, point_count))
-    columns = [
-        panel.treated[outcome],
-        panel.control[outcome],
-        panel.treated[DIRECT_WAR],
-        panel.control[DIRECT_WAR],
-    ]
+    columns = [panel.treated, panel.control, panel.added_risk]
     stacked = block_sums(np.hstack(columns), panel.blocks)
     size = len(stacked)
     chunk_size = max(1, min(CHUNK // max(1, size), CHUNK // point_count**2))
     for first in range(0, RESAMPLES, chunk_size):
         resamples = min(chunk_size, RESAMPLES - first)
         weights = random.multinomial(size, np.full(size, 1 / size), resamples) / size
-        treated, control, treated_war, control_war = np.split(weights @ stacked, len(columns), axis=1)
+        treated, control, added_risk = np.split(weights @ stacked, len(columns), axis=1)
         with np.errstate(divide="ignore", invalid="ignore"):
             improvement = improvement_sign(outcome) * (1 - treated / control)
-            beats = dominates(improvement, treated_war - control_war)
+            beats = dominates(improvement, added_risk)
         on_front += np.count_nonzero(~beats.any(axis=1), axis=0)
         dominance += beats.sum(axis=0)
     return on_front / RESAMPLES, dominance / RESAMPLES

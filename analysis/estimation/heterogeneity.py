@@ -25,7 +25,7 @@ from analysis.estimation.estimates import (
     blank_unreliable,
 )
 from analysis.estimation.outcome_estimates import OutcomeEstimates
-from analysis.estimation.panel import Panel, matched, numeric_values, paired_estimates
+from analysis.estimation.panel import Panel, matched, numeric_values
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -62,7 +62,7 @@ class HypothesisTest:
 def homogeneity_test(table: Panel, outcome: str) -> HypothesisTest:
     """Test whether the effect on an outcome is equal at all design points of a panel."""
     table.check_joint("the test of equal effects")
-    effect = paired_estimates(table, outcome)
+    effect = table.effects
     null = f"the effect on {outcome} is the same at all {len(table)} points"
     weights = _orthogonal(np.ones((len(table), 1)))
     single_group = np.zeros(len(table), np.int64)
@@ -134,7 +134,7 @@ def wald_test(null: str, each: Paired) -> HypothesisTest:
     return HypothesisTest(null, statistic, restrictions, p)
 
 
-def effect_slopes(table: Panel, outcome: str) -> pd.DataFrame:
+def effect_slopes(table: Panel) -> pd.DataFrame:
     """Regress the effect on each swept numeric parameter, holding the others fixed.
 
     Returns
@@ -146,7 +146,7 @@ def effect_slopes(table: Panel, outcome: str) -> pd.DataFrame:
         with only two values.
     """
     table.check_joint("slopes")
-    effect = paired_estimates(table, outcome)
+    effect = table.effects
     rows = []
     for name in table.values.columns:
         column = numeric_values(table.values[name]).to_numpy(float)
@@ -220,7 +220,7 @@ def interactions(table: Panel, estimates: OutcomeEstimates) -> pd.DataFrame:
     numbers = np.array(table.points)
     added, subtracted = np.sort(np.reshape(squares, (-1, 2, 2))).transpose(1, 0, 2)
     found = [*map(estimates.effect_between, numbers[added].tolist(), numbers[subtracted].tolist())]
-    effect = paired_estimates(table, estimates.outcome)
+    effect = table.effects
     influences = effect.difference(added[:, 0], subtracted[:, 0]) - effect.difference(
         subtracted[:, 1], added[:, 1]
     )

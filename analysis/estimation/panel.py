@@ -8,16 +8,16 @@ estimates beside them come from the table of estimates (`analysis.estimation.out
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
+from itertools import batched
 
 import numpy as np
 import pandas as pd
 
-from analysis.estimation.arms import BLOCK_COLUMN, blocks_of, common_replications
-from analysis.estimation.deterrence import DIRECT_WAR
+from analysis.estimation.arms import BLOCK_COLUMN, common_arms
 from analysis.estimation.distinct_labels import distinct_labels
+from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, EstimateTable
 from analysis.estimation.estimates import (
     Blocks,
     Estimate,
@@ -25,19 +25,12 @@ from analysis.estimation.estimates import (
     Paired,
     corrected_interval,
 )
-from analysis.estimation.paired_runs import arms_by_point
+from analysis.estimation.outcome_estimates import OutcomeEstimates
 from analysis.estimation.point_columns import cell
-from analysis.estimation.residuals import RESIDUALS, adjusted_outcome, has_residuals, war_risk
-from environment.errors import BadInput, nearest
-from experiments.designs.design import FULL, OBSERVE_ONLY
+from analysis.estimation.residuals import RESIDUALS, war_risk
+from environment.errors import BadInput
 from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
 
-if TYPE_CHECKING:
-    from numpy.typing import NDArray
-
-    from analysis.estimation.arms import Runs
-
-DAYS = "days_survived"
 IDENTITY_COLUMNS = (
     "framework", "scenario", "arm", "point", "baseline", "replication", "seed", "status", "error", "command",
     PARAMETER_SET, BLOCK_COLUMN,
@@ -49,7 +42,7 @@ MOST_JOINT = 500
 
 @dataclass(frozen=True)
 class Panel:
-    """The outcomes of n replications that are complete at all p design points.
+    """One outcome of n replications that are complete at all p design points.
 
     Parameters
     ----------
@@ -57,13 +50,12 @@ class Panel:
         The number of each design point, and its varied values joined by commas.
     values
         The varied values, with one row per design point and one column per parameter.
-    replications
-        The n replication numbers.
     treated, control
-        For each outcome, its (n, p) values under the framework and with monitoring only, adjusted for variance
-        reduction (`analysis.estimation.residuals`). The key ``direct_war`` has the risk of direct war.
-    compensated
-        Whether the runs had residuals for that adjustment.
+        The (n, p) terms of the effect, which is 1 minus the ratio of their means (`OutcomeEstimates.terms`).
+    added_risk
+        The (n, p) risks of direct war minus those with monitoring only.
+    most
+        The largest possible effect.
     blocks
         The block of each replication, which is then the independent unit; None at fixed parameters.
     """
@@ -71,10 +63,10 @@ class Panel:
     points: tuple[int, ...]
     labels: tuple[str, ...]
     values: pd.DataFrame
-    replications: NDArray[np.int64]
-    treated: Mapping[str, Floats]
-    control: Mapping[str, Floats]
-    compensated: bool = False
+    treated: Floats
+    control: Floats
+    added_risk: Floats
+    most: float = 1.0
     blocks: Blocks = None
 
     def __len__(self) -> int:
@@ -83,7 +75,20 @@ class Panel:
     @property
     def size(self) -> int:
         """The number of paired replications at each design point."""
-        return len(self.replications)
+        return len(self.treated)
+
+    @property
+    def effects(self) -> Paired:
+        """The effect at every design point, with the influences that joint tests need.
+
+        Identical arms give exactly 0, and a baseline mean that is not positive gives NaN. If the outcome is 0 in every
+        run under the framework, the effect is 1 and its error is NaN. Calibrated runs have one influence per block.
+        """
+        fall = 1 - Paired.ratio(self.treated, self.control)
+        is_identical = np.all(self.treated == self.control, axis=0)
+        values = np.where(is_identical, 0.0, fall.value)
+        influence = np.where(self.treated.any(axis=0), fall.influence, math.nan)
+        return Paired(values, np.where(is_identical, 0.0, influence), self.most).by_block(self.blocks)
 
     def check_joint(self, analysis: str) -> None:
         """Raise `BadInput` if there are too many design points for an analysis of all their pairs."""
@@ -97,54 +102,37 @@ def outcomes_in(runs: pd.DataFrame, parameters: Sequence[str]) -> list[str]:
     return [str(name) for name in numbers if name not in IDENTITY_COLUMNS and name not in parameters]
 
 
-def build_panel(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequence[str]) -> Panel:
-    """Arrange the runs of a results folder as a `Panel`.
+def design_values(table: EstimateTable) -> pd.DataFrame:
+    """Return the varied values, with a row for each design point of a table and a column for each parameter."""
+    rows = [point.values for point in table.points.values()]
+    return pd.DataFrame(rows, columns=[*table.parameters], dtype=object)
 
-    Parameters
-    ----------
-    runs
-        The runs, as `experiments.storage.store.load` returns them.
-    parameters
-        The parameters varied.
-    outcomes
-        Columns of the runs; days survived and direct war are always included.
 
-    Raises
-    ------
-    BadInput
-        If one of `outcomes` is not a numeric outcome of the runs.
-    """
-    allowed = outcomes_in(runs, parameters)
-    for outcome in outcomes:
-        if outcome not in allowed:
-            raise BadInput("outcome", outcome, ", ".join(allowed), nearest=nearest(outcome, allowed))
-    design = runs[runs["arm"] == FULL].drop_duplicates("point").sort_values("point")
-    values = design[list(parameters)].reset_index(drop=True)
-    point_arms = arms_by_point(runs).values()
-    treated = [arms[FULL] for arms in point_arms]
-    control = [arms[OBSERVE_ONLY] for arms in point_arms]
-    paired_runs = common_replications(treated + control)
-    names = tuple(dict.fromkeys((*outcomes, DAYS)))  # without duplicates
-    labels = (", ".join(map(cell, row)) for row in values.itertuples(index=False))
+def build_panel(estimates: OutcomeEstimates) -> Panel:
+    """Arrange the runs behind some estimates as a `Panel`. A design point without an effect has NaN."""
+    table = estimates.table
+    own = {point: [each.arms[OWN], each.arms[MONITORING_ONLY]] for point, each in table.points.items()}
+    compared = {point: estimates.arms(point) for point in table.points}
+    paired = common_arms([arm for point in own for arm in (*own[point], *(compared[point] or own[point]))])
+    columns = []
+    for point, (framework, monitoring, arm, baseline) in zip(own, batched(paired, 4), strict=True):
+        unknown = np.full(len(arm), math.nan)
+        terms = estimates.terms(arm, baseline) if compared[point] else (unknown, unknown)
+        columns.append([*terms, war_risk(framework.runs) - war_risk(monitoring.runs)])
+    treated, control, added_risk = np.transpose(columns, (1, 2, 0))
+    is_never_negative = not estimates.quantity.signed or estimates.column in RESIDUALS or (treated >= 0).all()
+    values = design_values(table)
+    labels = (", ".join(map(cell, point.values.values())) for point in table.points.values())
     return Panel(
-        points=tuple(int(point) for point in design["point"]),
+        points=tuple(table.points),
         labels=tuple(distinct_labels(labels)),
         values=values,
-        replications=np.asarray(paired_runs[0]["replication"], np.int64),
-        treated=_columns(paired_runs[: len(treated)], names),
-        control=_columns(paired_runs[len(treated) :], names),
-        compensated=has_residuals(runs),
-        blocks=blocks_of(paired_runs[0]),
+        treated=treated,
+        control=control,
+        added_risk=added_risk,
+        most=1.0 if is_never_negative and not estimates.is_comparison else math.inf,
+        blocks=paired[0].blocks,
     )
-
-
-def _columns(arms: Sequence[Runs], names: Sequence[str]) -> dict[str, Floats]:
-    """Return, for each outcome, an array with one row per replication and one column per arm."""
-    columns = {}
-    for name in names:
-        columns[name] = np.column_stack([adjusted_outcome(rows, name) for rows in arms])
-    columns[DIRECT_WAR] = np.column_stack([war_risk(rows) for rows in arms])
-    return columns
 
 
 def numeric_values(values: pd.Series) -> pd.Series:
@@ -152,23 +140,6 @@ def numeric_values(values: pd.Series) -> pd.Series:
     objects = values.astype(object)
     is_text = np.array([isinstance(value, str) for value in objects], bool)
     return pd.to_numeric(objects.mask(is_text), errors="coerce")
-
-
-def paired_estimates(table: Panel, outcome: str) -> Paired:
-    """Return the effect on an outcome at every design point, with the influences that joint tests need.
-
-    Identical arms give exactly 0, and a baseline mean that is not positive gives NaN. If the outcome is 0 in every run
-    under the framework, the effect is 1 and its error is NaN. Calibrated runs have one influence per block.
-    """
-    treated = table.treated[outcome]
-    control = table.control[outcome]
-    fall = 1 - Paired.ratio(treated, control)
-    never_negative = (treated >= 0).all(axis=0) | (table.compensated and outcome in RESIDUALS)
-    upper_bounds = np.where(never_negative, 1.0, math.inf)  # such an outcome can fall by at most 100%
-    is_identical = np.all(treated == control, axis=0)
-    values = np.where(is_identical, 0.0, fall.value)
-    influence = np.where(treated.any(axis=0), fall.influence, math.nan)
-    return Paired(values, np.where(is_identical, 0.0, influence), upper_bounds).by_block(table.blocks)
 
 
 def matched(influences: Paired, estimates: Sequence[Estimate]) -> Paired:

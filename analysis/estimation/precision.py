@@ -23,7 +23,7 @@ from analysis.estimation.estimates import (
     t_quantile,
 )
 from analysis.estimation.outcome_estimates import OutcomeEstimates
-from analysis.estimation.panel import Panel, paired_estimates
+from analysis.estimation.panel import Panel
 
 POWER = 0.8
 """The conventional statistical power (Cohen 1988)."""
@@ -104,7 +104,7 @@ def precision_table(table: Panel, estimates: OutcomeEstimates, width: float) -> 
     """
     effects = [estimates.effect(point) for point in table.points]
     steps = [estimates.effect_between([later], [point]).value for point, later in pairwise(table.points)]
-    effect = paired_estimates(table, estimates.outcome)
+    effect = table.effects
     step_influences = np.diff(effect.influence).T
     pairs_per_block = table.size / max(1, len(effect.influence))
     columns = {

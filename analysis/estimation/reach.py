@@ -19,27 +19,20 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import numpy as np
 import pandas as pd
 
-from analysis.estimation.arms import Arm, blocks_of, common_replications
+from analysis.estimation.arms import Arm, common_arms
 from analysis.estimation.estimates import CONFIDENCE, Blocks, Floats, Paired, block_sums
-from analysis.estimation.paired_runs import arms_by_point
-from analysis.estimation.panel import numeric_values
+from analysis.estimation.outcome_estimates import OutcomeEstimates, improvement_sign
+from analysis.estimation.panel import design_values, numeric_values
 from analysis.estimation.point_columns import cell
 from analysis.estimation.quantities import COMMITMENTS_KEPT, QUANTITIES
+from analysis.estimation.quantity_types import Quantity
 from analysis.estimation.reported import ENDS, NORMAL_95, NOTHING, Estimate
-from analysis.estimation.residuals import adjusted_outcome
-from analysis.estimation.study_tables import typed_arms
-from analysis.estimation.vocabulary import improvement_sign
 from environment.parameters import VIOLATORS
-from experiments.designs.design import FULL, OBSERVE_ONLY
 from experiments.settings.violators import LOSS
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
 
-    from analysis.estimation.arms import Runs
-
-ATTACKS = "attacks"
-"""Key of major attacks per year in force, which can be analysed like an outcome."""
 REACHED, EVERYWHERE, NOWHERE, TOO_FEW = "reached", "everywhere", "nowhere", "too few runs"
 """Search results: the target is met beyond a threshold, at all values, not even at the last, or runs are too few."""
 NO_BASELINE = "zero baseline"
@@ -313,111 +306,60 @@ def _counts(size: int) -> tuple[NDArray[np.int16], ...]:
 
 
 def response_curves(
-    runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequence[str], loss: float | None = None
+    by_incentive: Mapping[str, Sequence[OutcomeEstimates]], parameters: Sequence[str]
 ) -> Iterator[tuple[dict[str, str], ResponseCurve]]:
     """Yield each response curve of a sweep, labelled by outcome, incentive, parameter and other settings.
 
     Parameters
     ----------
-    runs
-        The runs, as `experiments.storage.store.load` returns them.
+    by_incentive
+        The estimates of some outcomes, for each incentive to attack.
     parameters
-        The parameters varied; only those that take at least two numbers have curves.
-    outcomes
-        Columns of the runs, or `ATTACKS`.
-    loss
-        As for `analysis.estimation.study_tables.headline_rows`.
+        Those of the swept parameters that get curves, if they take at least two numbers.
     """
-    incentives = sorted(typed_arms(runs, loss), key=lambda incentive: TYPES.index(incentive.violator))
-    runs_by_incentive = {
-        incentive: arms_by_point(runs, (incentive.framework_arm,), incentive.baseline_arm)
-        for incentive in incentives
-    }
-    design = runs[runs["arm"] == FULL].drop_duplicates("point").sort_values("point")
+    table = next(iter(by_incentive.values()))[0].table
+    design = design_values(table).set_axis([*table.points])
     for name in parameters:
         numbers = numeric_values(design[name])
-        if name == LOSS or numbers.isna().any() or numbers.nunique() < 2:
+        if name == LOSS or numbers.isna().any():
             continue
-        other_parameters = [key for key in parameters if key != name]
-        if other_parameters:
-            other_settings = design[other_parameters].map(cell).agg(", ".join, axis=1)
-        else:
-            other_settings = pd.Series("", design.index)
-        for setting, rows in design.groupby(other_settings, sort=False):
-            points = rows.assign(number=numbers[rows.index]).sort_values("number")
-            if len(points) < 2:
-                continue
-            for incentive, runs_by_point in runs_by_incentive.items():
-                tested = []
-                for value, point in zip(points["number"], points["point"], strict=True):
-                    arms = runs_by_point[int(point)]
-                    tested.append((float(value), arms[incentive.framework_arm], arms[OBSERVE_ONLY]))
-                for outcome in outcomes:
-                    labels = {
-                        "outcome": outcome,
-                        "violator": incentive.violator,
-                        "parameter": name,
-                        "at": str(setting),
-                    }
-                    yield labels, response_curve(tested, outcome)
+        other_settings = [", ".join(map(cell, row)) for row in design.drop(columns=name).to_numpy()]
+        for setting, values in numbers.groupby(np.array(other_settings), sort=False):
+            for incentive in sorted(by_incentive, key=TYPES.index):
+                for each in by_incentive[incentive]:
+                    cases = ((value, each.arms(point)) for point, value in values.sort_values().items())
+                    tested = [(float(value), *arms) for value, arms in cases if arms]
+                    labels = {"outcome": each.outcome, "violator": incentive, "parameter": name}
+                    if len(tested) > 1:
+                        curve = response_curve(tested, each.quantity, improvement_sign(each.outcome))
+                        yield labels | {"at": str(setting)}, curve
 
 
-def response_curve(arms: Sequence[tuple[float, Runs, Runs]], outcome: str) -> ResponseCurve:
+def response_curve(cases: Sequence[tuple[Any, ...]], quantity: Quantity, sign: int = 1) -> ResponseCurve:
     """Build a response curve from the replications that are complete at every parameter value.
 
-    Parameters
-    ----------
-    arms
-        Value of the parameter, ascending, and completed runs under the framework and with monitoring only.
-    outcome
-        A column of the runs, or `ATTACKS`.
+    Each case has a value of the parameter, in ascending order, with its `Arm` and that of monitoring only.
     """
-    all_runs: list[Runs] = []
-    for _, treated_runs, control_runs in arms:
-        all_runs += [treated_runs, control_runs]
-    paired_runs = common_replications(all_runs)
-    treated = paired_runs[0::2]
-    control = paired_runs[1::2]
-    amount, time = _ratio_columns(treated, outcome)
-    amount_before, time_before = _ratio_columns(control, outcome)
+    paired = common_arms([arm for _, *arms in cases for arm in arms])
+    treated, control = paired[0::2], paired[1::2]
+    amount, time = np.transpose([quantity.sums(arm) for arm in treated], (1, 2, 0))
+    amount_before, time_before = np.transpose([quantity.sums(arm) for arm in control], (1, 2, 0))
     return ResponseCurve(
-        values=np.array([value for value, _, _ in arms]),
+        values=np.array([value for value, *_ in cases]),
         amount=amount,
         time=time,
         amount_before=amount_before,
         time_before=time_before,
-        sign=1 if outcome == ATTACKS else improvement_sign(outcome),
+        sign=sign,
         kept=_shares_kept(treated),
-        blocks=blocks_of(treated[0]),
+        blocks=treated[0].blocks,
     )
 
 
-def _shares_kept(arms: Sequence[Runs]) -> Floats | None:
+def _shares_kept(arms: Sequence[Arm]) -> Floats | None:
     """Return the share of commitments that partners keep in each arm; None if some arm has no commitments."""
-    totals = []
-    for runs in arms:
-        kept, due = QUANTITIES[COMMITMENTS_KEPT].sums(Arm(runs))
-        totals.append([kept.sum(), due.sum()])
-    total_kept, total_due = np.array(totals).T
-    if not total_due.all():
-        return None
-    shares: Floats = total_kept / total_due
-    return shares
-
-
-def _ratio_columns(arms: Sequence[Runs], outcome: str) -> tuple[Floats, Floats]:
-    """Return an outcome's numerators and denominators, with one row per replication and one column per arm."""
-    terms = [_ratio_terms(runs, outcome) for runs in arms]
-    numerators = np.column_stack([numerator for numerator, _ in terms])
-    denominators = np.column_stack([denominator for _, denominator in terms])
-    return numerators, denominators
-
-
-def _ratio_terms(rows: Runs, outcome: str) -> tuple[Floats, Floats]:
-    """Return each run's numerator and denominator of an outcome: years in force for attacks, otherwise 1."""
-    if outcome == ATTACKS:
-        return QUANTITIES[ATTACKS].sums(Arm(rows))
-    return adjusted_outcome(rows, outcome), Arm(rows).each
+    kept, due = np.sum([QUANTITIES[COMMITMENTS_KEPT].sums(arm) for arm in arms], axis=2).T
+    return kept / due if due.all() else None
 
 
 def reach_table(curves: Iterator[tuple[Mapping[str, str], ResponseCurve]], target: float) -> pd.DataFrame:

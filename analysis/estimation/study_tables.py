@@ -5,7 +5,7 @@ Older results folders give only the quantities that their columns allow.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import combinations, pairwise
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -20,11 +20,10 @@ from analysis.estimation.estimate_table import (
 )
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import has_quantity
-from analysis.estimation.outcome_estimates import OutcomeEstimates
+from analysis.estimation.outcome_estimates import OutcomeEstimates, improvement_sign
 from analysis.estimation.point_columns import cell, place_cells
 from analysis.estimation.quantities import ATTACKS, COMMITMENTS_KEPT, HEADLINE, HOLDS, WAR, WAR_BY
 from analysis.estimation.quantity_text import UNMEANT, describe_ceasefires
-from analysis.estimation.vocabulary import improvement_sign
 from environment.parameters import VIOLATORS
 from experiments.designs.design import FULL, OBSERVE_ONLY, typed_arm
 from experiments.running.progress import if_long
@@ -129,20 +128,22 @@ def _levels(table: EstimateTable, point: int, arm: str) -> dict[str, float]:
 
 
 def effect_columns(
-    effects: pd.DataFrame, table: EstimateTable, neutral: tuple[str, ...] = ()
+    effects: pd.DataFrame, outcomes: Mapping[str, OutcomeEstimates], neutral: Collection[str] = ()
 ) -> pd.DataFrame:
     """Return columns that divide each effect between Ukraine and its partners. Positive values are improvements.
 
     ``improvement`` compares the framework with monitoring only, ``partners`` compares it with Ukraine alone, and
     ``ukraine_acts`` compares Ukraine alone with monitoring only. Each has ``_low`` and ``_high``.
     The `neutral` outcomes have no better direction: they get no ``improvement``, and the other two are reductions.
+    An outcome that already involves a baseline is not divided.
     """
-    by_outcome = {outcome: OutcomeEstimates(table, outcome) for outcome in set(effects["outcome"])}
     rows = []
     for point, outcome in zip(effects["point"], effects["outcome"], strict=True):
-        sign = improvement_sign(outcome)
-        partners = by_outcome[outcome].effect(point, baseline=UKRAINE_ALONE)
-        ukraine_alone = by_outcome[outcome].effect(point, arm=UKRAINE_ALONE)
+        estimates, sign = outcomes[outcome], improvement_sign(outcome)
+        partners = ukraine_alone = Estimate()
+        if not estimates.measure.needs_baselines:
+            partners = estimates.reduction(point, UKRAINE_ALONE)
+            ukraine_alone = estimates.reduction(point, MONITORING_ONLY, UKRAINE_ALONE)
         rows.append(
             partners.times(sign).columns("partners") | ukraine_alone.times(sign).columns("ukraine_acts")
         )
@@ -171,6 +172,8 @@ def append_columns(table: pd.DataFrame, more: pd.DataFrame) -> pd.DataFrame:
     return pd.concat([table, new_columns], axis=1)
 
 
+DIFFERENCES = (HOLDS, ATTACKS, WAR)
+"""The quantities whose differences between design points are listed by default."""
 MOST_COMPARED = 12
 """Maximum number of design points for which all pairs are compared. Above it, only consecutive points are."""
 COLUMNS = (
@@ -179,16 +182,16 @@ COLUMNS = (
 )  # fmt: skip
 
 
-def differences_view(table: EstimateTable, study: Study) -> pd.DataFrame:
-    """Return one row for each pair of design points and each main quantity: the first point minus the second."""
+def differences_view(outcomes: Sequence[OutcomeEstimates], study: Study) -> pd.DataFrame:
+    """Return one row for each pair of design points and each outcome: the first point minus the second."""
     labels = [", ".join(map(cell, row.values())) for row in study.rows()]
-    points = table.points
+    points = outcomes[0].table.points
     pairs = pairwise(points) if len(points) > MOST_COMPARED else combinations(points, 2)
     rows = []
     for point, other in pairs:
-        for key in (HOLDS, ATTACKS, WAR):
-            estimate = table.between(key, point, other).exported
+        for each in outcomes:
+            estimate = each.measure.contrast([(each.table, point)], [(each.table, other)]).exported
             row = {"first": labels[point], "second": labels[other], "point": point, "other": other}
-            row |= {"quantity": key, **estimate.columns("difference")}
+            row |= {"quantity": each.outcome, **estimate.columns("difference")}
             rows.append(row | {"likely_low": estimate.p05, "likely_high": estimate.p95})
     return pd.DataFrame(rows, columns=COLUMNS)

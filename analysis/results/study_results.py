@@ -1,12 +1,12 @@
-"""The results of a study: its answer, estimates and figures. Further analyses are inherited from ``study/``."""
+"""The results of a study: its runs, answer, analyses and figures."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property, partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Self
 
 import pandas as pd
 
@@ -19,39 +19,87 @@ from analysis.answers.reproduction import Reproduction
 from analysis.answers.study_facts import ASSUMPTION_SETS, CALIBRATED_SETS, TableLine
 from analysis.answers.threshold_search import ThresholdSearch
 from analysis.answers.tidy import factors, selections, unpacked
-from analysis.answers.totals import explain_total
 from analysis.charts.picture import Picture as Picture
-from analysis.estimation.deterrence import as_improvements
-from analysis.estimation.estimate_table import CHANGES, FIRST_CASE, UKRAINE_ALONE
-from analysis.estimation.estimates import CONFIDENCE, Estimate
-from analysis.estimation.panel import MOST_JOINT
-from analysis.estimation.quantities import RELATIVE_QUANTITIES
-from analysis.estimation.survival.curves import (
-    incidence_by_arm,
-    survival_by_arm,
+from analysis.estimation.chosen_quantity import undeclared_outcomes
+from analysis.estimation.contrasts import CONTROL, KINDS, contrasts
+from analysis.estimation.deterrence import as_improvements, effects_in, effects_on
+from analysis.estimation.estimate_table import (
+    CALIBRATED,
+    CHANGES,
+    FIRST_CASE,
+    FIXED,
+    MONITORING_ONLY,
+    UKRAINE_ALONE,
+    EstimateTable,
 )
-from analysis.estimation.vocabulary import Selection, look_up, vocabulary
+from analysis.estimation.estimates import CONFIDENCE, Estimate
+from analysis.estimation.event_counts import Count, Ratio
+from analysis.estimation.event_kinds import EVENTS
+from analysis.estimation.front import pareto_front
+from analysis.estimation.heterogeneity import (
+    HypothesisTest,
+    effect_slopes,
+    homogeneity_test,
+    interactions,
+)
+from analysis.estimation.outcome_estimates import OutcomeEstimates, outcome_of_column
+from analysis.estimation.own_quantity import OwnQuantity, stored_outcomes
+from analysis.estimation.panel import MOST_JOINT, Panel, build_panel, outcomes_in
+from analysis.estimation.point_columns import with_parameters
+from analysis.estimation.precision import precision_table
+from analysis.estimation.quantities import ATTACKS, QUANTITIES, RELATIVE_QUANTITIES, columns_needed
+from analysis.estimation.quantity_names import NAMES
+from analysis.estimation.quantity_text import UNMEANT
+from analysis.estimation.reach import reach_table, response_curves
+from analysis.estimation.residuals import has_residuals
+from analysis.estimation.study_tables import (
+    DIFFERENCES,
+    append_columns,
+    differences_view,
+    effect_columns,
+    typed_arms,
+)
+from analysis.estimation.vocabulary import (
+    Measure,
+    Selection,
+    look_up,
+    vocabulary,
+)
 from analysis.formats.tables import caption_text
 from analysis.results.experiment_results import ExperimentResults
 from analysis.results.exports.chosen_columns import with_estimates
 from analysis.results.exports.run_table import run_table
+from analysis.results.question import Asked
 from analysis.results.range_results import RangeResults
 from analysis.results.result import EstimateRow
-from analysis.results.study.effects import EffectAnalyses
-from analysis.results.study.survival import SurvivalAnalyses
+from analysis.results.study_survival import StudySurvival
 from analysis.results.threshold_answer import ThresholdAnswer
 from analysis.results.usual_answer import RankingAnswer, UsualAnswer
-from analysis.storage.results_folder import open_results
-from analysis.wording.limits import failure_notes
-from analysis.wording.notes import NO_FORECAST
-from environment.errors import BadInput, CeasefireError, nearest, notice
+from analysis.storage.pooling import pool_sample
+from analysis.storage.range_values import with_range_values
+from analysis.storage.replays import Replays
+from analysis.storage.results_folder import ResultsFolder, open_results, run_columns, tiers_of_partners
+from analysis.wording.effect_words import effect_label
+from analysis.wording.labels import (
+    RELIABILITY,
+    total_warning,
+)
+from analysis.wording.limits import failure_notes, is_faith_uncertain
+from analysis.wording.notes import NO_FORECAST, WHO_EARLIER
+from environment.errors import BadInput, CeasefireError, RunFailed, nearest, notice
 from environment.support.plain_values import plain_arguments, whole_number
 from environment.support.user_files import user_path
+from experiments.designs.design import FULL
 from experiments.designs.sampling import ASSUMPTIONS, within
-from experiments.designs.study import as_run, baseline_named
+from experiments.designs.study import Study, as_run, baseline_named
 from experiments.settings.plain_names import expanded
 from experiments.storage.integrity import has_changes
+from experiments.storage.old_formats import origin_of
 from experiments.storage.points import HEAD
+from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
+from experiments.versioning.identity import (
+    version_provenance,
+)
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -74,7 +122,7 @@ WHAT_IF = (
 )
 
 
-class Results(EffectAnalyses, SurvivalAnalyses, ExperimentResults):
+class Results(ExperimentResults):
     """The results of a sweep or a comparison. Print the object for the short answer.
 
     `ceasefire.compare`, `ceasefire.sweep` and `ceasefire.load` return one. Everything is
@@ -127,6 +175,8 @@ class Results(EffectAnalyses, SurvivalAnalyses, ExperimentResults):
     file_stem = "estimates"
     what_if_note = ""
     """A sentence that says that the opened folder also holds a what-if; empty if it holds none."""
+    _reread: Callable[..., tuple[pd.DataFrame, pd.DataFrame | None]] | None
+    """Reads the runs and those of Ukraine alone again, with the given further columns; None for runs in memory."""
 
     def __init__(self, folder: str | Path) -> None:
         stored = open_results(user_path(folder, "folder"), runs_alone=True)
@@ -148,6 +198,222 @@ class Results(EffectAnalyses, SurvivalAnalyses, ExperimentResults):
         if has_changes(stored.folder):
             self.what_if_note = WHAT_IF
             notice(f"{folder} holds a what-if. {WHAT_IF}")
+
+    def _begin(self, study: Study, stored: ResultsFolder | None) -> None:
+        self.study, self._stored = study, stored
+        self._provenance: Mapping[str, Any] = (
+            stored.provenance if stored else version_provenance(study.model_version())
+        )
+        self.made_by = origin_of(self._provenance).made_by
+        self._outcomes: dict[str, OutcomeEstimates] = {}
+        self._reread = partial(_stored_runs, stored) if stored else None
+
+    def _pool(self, stored: ResultsFolder) -> None:
+        grid, runs, without_partners = pool_sample(stored)
+        self._begin(grid, stored)
+        self.runs = self.core_runs = runs
+        self.without_partners, self._reread = without_partners, partial(_pooled_runs, stored)
+
+    @classmethod
+    def from_folder(cls, stored: ResultsFolder) -> Self:
+        """Return the results of a folder that is already open."""
+        results = cls.__new__(cls)
+        results._begin(stored.study, stored)
+        return results
+
+    @classmethod
+    def from_sample(cls, stored: ResultsFolder) -> Self:
+        """Return the results of a sampled study's grid, with each sampled point as a parameter set."""
+        results = cls.__new__(cls)
+        results._pool(stored)
+        return results
+
+    @classmethod
+    def from_runs(
+        cls,
+        study: Study,
+        runs: pd.DataFrame,
+        without_partners: pd.DataFrame | None = None,
+        stored: ResultsFolder | None = None,
+        provenance: Mapping[str, Any] | None = None,
+    ) -> Self:
+        """Return the results of runs that are in memory.
+
+        `stored` is the folder that they were read from. Runs without a folder need a `provenance` for their memo.
+        """
+        results = cls.__new__(cls)
+        results._begin(study, stored)
+        results._provenance = provenance or results._provenance
+        results.runs = results.core_runs = runs
+        results.without_partners, results._reread = without_partners, None
+        return results
+
+    @property
+    def folder(self) -> Path:
+        """The path of the results folder. It is absolute if the path that was typed now leads elsewhere."""
+        return self._stored.folder if self._stored else Path()
+
+    @property
+    def source(self) -> ResultsFolder:
+        """The results folder that holds the runs behind the answer."""
+        return self._opened
+
+    @property
+    def _opened(self) -> ResultsFolder:
+        if self._stored is None:
+            raise CeasefireError(
+                "these results have no results folder; use ceasefire.sweep to store the runs"
+            )
+        return self._stored
+
+    @cached_property
+    def runs(self) -> pd.DataFrame:
+        """Every run, one row each, with all columns. Failed runs have a ``status`` other than ``done``.
+
+        A setting that is a range has a column with its value in each run. If it is also swept, that is ``KEY_drawn``.
+        """
+        return with_range_values(self._opened.load(categories=True), self.study)
+
+    @cached_property
+    def core_runs(self) -> pd.DataFrame:
+        """The runs with only the columns that the study's printed tables need."""
+        return self._opened.load(run_columns(self.study, "scenario"), categories=True)
+
+    @cached_property
+    def without_partners(self) -> pd.DataFrame | None:
+        """The completed runs of Ukraine alone; None if the study has none."""
+        return self._stored.without_partners() if self._stored else None
+
+    @cached_property
+    def table(self) -> EstimateTable:
+        """The rows of `estimates`, for selecting one at a time."""
+        return self._table(self.without_partners)
+
+    def _table(
+        self,
+        without_partners: pd.DataFrame | None = None,
+        violator: str = "",
+        runs: pd.DataFrame | None = None,
+    ) -> EstimateTable:
+        reread = (
+            partial(self._reread, *columns_needed(QUANTITIES), *self.own_outcomes) if self._reread else None
+        )
+        table = EstimateTable(
+            self.core_runs if runs is None else runs,
+            self.parameters,
+            without_partners,
+            self._days,
+            violator,
+            reread=reread,
+            partner_tiers=partial(tiers_of_partners, self.study, self._provenance),
+            own_outcomes=self.own_outcomes,
+        )
+        table.mark_uncertain_faith(self._points_with_uncertain_faith)
+        return table
+
+    @cached_property
+    def _points_with_uncertain_faith(self) -> list[int]:
+        point_settings = [expanded(self.study.settings_at(row)[1]) for row in self.study.grid()]
+        default = (
+            0 if UNMEANT in point_settings[0] else self._first_values.get(UNMEANT, 0)
+        )  # of a scenario file
+        chances = (settings.get(UNMEANT, default) for settings in point_settings)
+        return [point for point, chance in enumerate(chances) if is_faith_uncertain(chance)]
+
+    def _complete_table(self) -> EstimateTable:
+        if not self.table.points:
+            raise RunFailed("no run was completed; the column error of runs says why")
+        if not self._reread:
+            return self.table
+        runs, without_partners = self._reread(*stored_outcomes(), *self.own_outcomes)
+        return self._table(without_partners, runs=runs)
+
+    @cached_property
+    def _replays(self) -> Replays:
+        study = self.source.study if self._sampling_method else self.study  # pooling drops the sample
+        return Replays(self._complete_table, as_run(study, self._provenance))
+
+    @cached_property
+    def tables(self) -> dict[str, EstimateTable]:
+        """The table of estimates for each level of Russia's incentive to attack that was run, the main one first."""
+        own, *further = (violator for violator, *_ in typed_arms(self.core_runs, self.study.loss()))
+        return {own: self.table} | {name: self._table(violator=name) for name in further}
+
+    @property
+    def basis(self) -> str:
+        """Whether the runs drew parameter sets from the posterior ("calibrated") or used the defaults ("fixed")."""
+        return CALIBRATED if PARAMETER_SET in self.core_runs else FIXED
+
+    @property
+    def parameters(self) -> tuple[str, ...]:
+        """The keys of the swept parameters."""
+        return self.study.varied()
+
+    @property
+    def outcomes(self) -> tuple[str, ...]:
+        """The study's outcomes, the primary one first."""
+        return self.study.outcomes
+
+    @property
+    def own_outcomes(self) -> tuple[str, ...]:
+        """The outcomes that the user's own agents reported, and any other column that the study is about."""
+        return (*self.reported_outcomes, *undeclared_outcomes(self.study))
+
+    @property
+    def reported_outcomes(self) -> tuple[str, ...]:
+        """The outcomes that the user's own agents reported. They have no better direction."""
+        return tuple(self._provenance.get("own_outcomes") or ())
+
+    @cached_property
+    def horizon(self) -> float:
+        """The longest time in days for which any cease-fire was observed."""
+        return float(self.core_runs["days_survived"].max())
+
+    @property
+    def failed(self) -> int:
+        """The number of runs that failed. Comparisons leave their replications out."""
+        baselines = self._stored.failed_baselines if self._stored else 0
+        return int((self.core_runs["status"] == "failed").sum()) + baselines
+
+    def _check_plottable(self) -> None:
+        if not self.table.points:
+            raise RunFailed(
+                "there is nothing to plot, because every design point's runs failed; the column error of runs says why"
+            )
+
+    @property
+    def compensated(self) -> bool:
+        """Whether the estimates use variance reduction by residuals (`analysis.estimation.residuals`)."""
+        return has_residuals(self.core_runs)
+
+    @property
+    def _varies_all(self) -> bool:
+        return self._sampling_method == ASSUMPTIONS
+
+    @property
+    def _sampling_method(self) -> str:
+        sample = self._stored.study.sample if self._stored else None
+        return sample.method if sample else ""
+
+    @property
+    def _first_values(self) -> Mapping[str, Any]:
+        return (self._provenance.get("first_scenario") or {}).get("parameters") or {}
+
+    @property
+    def _days(self) -> float | None:
+        days = (
+            self.study.days
+            or self.study.settings.get("scenario.days")
+            or self._first_values.get("scenario.days")
+        )
+        return None if days is None else float(days)
+
+    @property
+    def _origin_note(self) -> str:
+        origin = origin_of(self._provenance)
+        if RELIABILITY in self.parameters and origin.reliability_includes_ukraine:
+            return f"{origin.note} {WHO_EARLIER}"
+        return origin.note
 
     @property
     def estimates(self) -> pd.DataFrame:
@@ -565,6 +831,427 @@ class Results(EffectAnalyses, SurvivalAnalyses, ExperimentResults):
         sampled = self.source.study if self._sampling_method == HYPERCUBE else None
         return MainTable(study, table, self._first_values, sets_noun, failed=self.failed, sampled=sampled)
 
+    @cached_property
+    def primary(self) -> pd.DataFrame:
+        """The effects on the primary outcome, one row per design point."""
+        return effects_in(self.table, self.core_runs, self.outcomes[:1])
+
+    def effects(self, outcome: Asked | None = None) -> pd.DataFrame:
+        """Estimate the relative reduction in each outcome compared with monitoring only.
+
+        All arms use the same random numbers, so the estimates are paired. A quantity that is already a comparison with
+        a baseline, such as "contribution", is its own effect.
+
+        Parameters
+        ----------
+        outcome : str, Count or OwnQuantity, optional
+            A quantity as for `about`, such as "survival" or "incursions" (per year in force). Any other numeric column
+            of `runs`, such as ``violations_4``, stands for its mean per run.
+            The default is all of the study's outcomes.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One row per outcome and design point. ``effect`` is 1 minus the ratio of the means, with ``low`` and
+            ``high``, and ``effect_label`` says so in words.
+            ``general``, ``immediate`` and ``denial`` are its parts if the sweep used ``split``.
+            ``direct_war_risk`` is the added risk of direct war. Three columns are signed so that positive is
+            always better: ``improvement`` (framework against monitoring only), ``partners`` (framework against
+            Ukraine alone) and ``ukraine_acts`` (Ukraine alone against monitoring only). If neither direction is better,
+            as for an outcome of your own agent, ``improvement`` is NaN and the other two are reductions.
+
+        Raises
+        ------
+        BadInput
+            If the runs have no such outcome.
+
+        Examples
+        --------
+        Any quantity can be analysed without new runs.
+
+        >>> effects = results.effects("days_survived").set_index("reliability")
+        >>> effects.loc[0.5, ["outcome", "runs"]].to_dict()
+        {'outcome': 'days_survived', 'runs': 20}
+
+        Longer survival is a negative reduction, so read ``improvement`` for this outcome.
+
+        >>> effects.loc[0.5, "effect_label"]
+        'relative reduction in days survived (negative is an increase, which is better)'
+        >>> bool((effects["improvement"] == -effects["effect"]).all())
+        True
+        """
+        asked = [*map(outcome_of_column, self.outcomes)] if outcome is None else [outcome]
+        outcomes = {each.outcome: each for each in map(self.outcome_estimates, asked)}
+        runs, _ = self._runs_with(*(name for each in outcomes.values() for name in each.quantity.columns))
+        table = effects_on(outcomes, runs)
+        neutral = [name for name, each in outcomes.items() if not self._has_direction(each)]
+        more = effect_columns(table, outcomes, neutral)
+        labels = table["outcome"].map({name: effect_label(each) for name, each in outcomes.items()})
+        return append_columns(with_parameters(table, self.study), more).assign(effect_label=labels)
+
+    def differences(self, outcome: Asked | None = None) -> pd.DataFrame:
+        """Estimate the differences between design points.
+
+        Parameters
+        ----------
+        outcome : str, Count or OwnQuantity, optional
+            As for `effects`. The default is one-year survival, major attacks and the risk of direct war.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One row per pair of points and quantity. ``difference`` is ``first`` minus ``second``, with
+            ``difference_low`` and ``difference_high``. ``likely_low`` and ``likely_high`` are its 90% interval
+            over parameter sets. With more than 12 points, only consecutive ones are compared.
+
+        Examples
+        --------
+        >>> results.differences()[["first", "second", "quantity"]].iloc[0].tolist()
+        ['0', '0.5', 'holds']
+        """
+        asked = DIFFERENCES if outcome is None else [outcome]
+        outcomes = [OutcomeEstimates(*self._table_for(each), set_intervals=True) for each in asked]
+        return with_parameters(differences_view(outcomes, self.study), self.study)
+
+    def contrasts(self, kind: str = CONTROL, outcome: Asked | None = None) -> pd.DataFrame:
+        """Test the effects, or their differences, with corrections for multiple comparisons.
+
+        Parameters
+        ----------
+        kind : {"observe-only", "pairs"}, default "observe-only"
+            Whether to compare each design point with monitoring only or with the other points.
+        outcome : str, Count or OwnQuantity, optional
+            As for `effects`. The default is the study's primary outcome.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One row per comparison: ``difference``, ``ratio`` and ``effect``, each with ``_low`` and ``_high``;
+            ``effect_label``, which says that the effect is a reduction;
+            a simultaneous interval (``all_low``, ``all_high``); and p-values that are uncorrected (``p``) or
+            corrected by Holm (``p_holm``), Benjamini-Hochberg (``p_bh``) and Westfall-Young (``p_all``).
+
+        Raises
+        ------
+        BadInput
+            If `kind` or `outcome` is unknown.
+
+        Examples
+        --------
+        >>> results.contrasts("pairs")[["first", "second"]].iloc[0].tolist()
+        ['0', '0.5']
+        """
+        if kind not in KINDS:
+            raise BadInput("kind", kind, " or ".join(KINDS), nearest=nearest(kind, KINDS))
+        panel, estimates = self._panel(outcome)
+        return with_parameters(contrasts(panel, estimates, kind), self.study).assign(
+            effect_label=effect_label(estimates)
+        )
+
+    def homogeneity_test(self, outcome: Asked | None = None) -> HypothesisTest:
+        """Test whether the effect is equal at all design points.
+
+        This is a permutation test, or a Wald test above 2,000 independent units.
+
+        Parameters
+        ----------
+        outcome : str, Count or OwnQuantity, optional
+            As for `effects`. The default is the study's primary outcome.
+
+        Returns
+        -------
+        analysis.estimation.heterogeneity.HypothesisTest
+            The ``null`` hypothesis in words, the Wald ``statistic``, its number of ``restrictions`` and the
+            p-value ``p``, which is NaN with too few runs.
+
+        Raises
+        ------
+        BadInput
+            If there are more than 500 design points.
+
+        Examples
+        --------
+        >>> results.homogeneity_test().null
+        'the effect on violence is the same at all 3 points'
+        """
+        panel, estimates = self._panel(outcome)
+        return homogeneity_test(panel, estimates.outcome)
+
+    def slopes(self, outcome: Asked | None = None) -> pd.DataFrame:
+        """Regress the effect (a relative reduction) on each swept numeric parameter, holding the others fixed.
+
+        Parameters
+        ----------
+        outcome : str, Count or OwnQuantity, optional
+            As for `effects`. The default is the study's primary outcome.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One row per ``parameter``: the ``slope`` per unit with ``low`` and ``high``, and p-values for the
+            hypotheses that the effect is constant (``p_same``) and that it is linear (``p_line``).
+
+        Raises
+        ------
+        BadInput
+            If there are more than 500 design points.
+
+        Examples
+        --------
+        >>> results.slopes()["parameter"].tolist()
+        ['reliability']
+        """
+        panel, _ = self._panel(outcome)
+        slopes = effect_slopes(panel)
+        return slopes[slopes["parameter"].isin(self.study.scales())].reset_index(drop=True)
+
+    def interactions(self, outcome: Asked | None = None) -> pd.DataFrame:
+        """Estimate interactions between swept parameters as differences in differences of the effect.
+
+        The effect is a relative reduction, also for an outcome such as survival.
+
+        Parameters
+        ----------
+        outcome : str, Count or OwnQuantity, optional
+            As for `effects`. The default is the study's primary outcome.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One row per pair of parameters and cell of their grid: ``interaction``, ``low``, ``high``, ``p``,
+            ``p_holm`` and ``p_bh``. Empty if only one parameter was swept.
+
+        Examples
+        --------
+        >>> len(results.interactions())  # one parameter has nothing to interact with
+        0
+        """
+        return interactions(*self._panel(outcome))
+
+    @plain_arguments
+    def reach(self, target: float = 0.5, outcome: Asked | None = None) -> pd.DataFrame:
+        """Find the value of each swept numeric parameter at which an outcome improves by a target share.
+
+        The value is interpolated linearly between design points, and its interval comes from a bootstrap.
+
+        Parameters
+        ----------
+        target : float, default 0.5
+            The improvement over monitoring only, above 0 and at most 1.
+        outcome : str, Count or OwnQuantity, optional
+            As for `effects`, but no comparison with a baseline, for which `ceasefire.threshold` solves.
+            The default is both major attacks and the primary outcome.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One row per parameter, outcome and incentive to attack. ``status`` is "reached", "everywhere",
+            "nowhere", "zero baseline" or "too few runs". If it is "reached", ``value``, ``low`` and ``high`` give the
+            threshold.
+
+        Raises
+        ------
+        BadInput
+            If `target` is out of range or the runs have no such outcome.
+
+        Examples
+        --------
+        >>> results.reach(0.3, "violence").loc[0, ["outcome", "parameter", "target"]].to_dict()
+        {'outcome': 'violence', 'parameter': 'reliability', 'target': 0.3}
+        """
+        if not (isinstance(target, int | float) and 0 < target <= 1):
+            raise BadInput("target", target, "a share above 0 and up to 1")
+        estimates = self.outcome_estimates(outcome)
+        if estimates.is_comparison:
+            call = f'ceasefire.threshold(SETTING, quantity="{estimates.outcome}", at_least=...)'
+            raise BadInput("outcome", outcome, f"a level, such as survival; for a comparison, use {call}")
+        outcomes = [self.outcome_estimates(ATTACKS), estimates] if outcome is None else [estimates]
+        main, *further = self.tables
+        by_incentive = {main: outcomes}
+        for incentive in () if estimates.is_replayed else further:
+            by_incentive[incentive] = [
+                OutcomeEstimates(*self._table_for(each.outcome, incentive)) for each in outcomes
+            ]
+        scales = [key for key in self.parameters if key in self.study.scales()]
+        return reach_table(response_curves(by_incentive, scales), target)
+
+    @plain_arguments
+    def precision(self, width: float = 0.05, outcome: Asked | None = None) -> pd.DataFrame:
+        """Estimate how many runs each design point needs for a given precision.
+
+        Parameters
+        ----------
+        width : float, default 0.05
+            The desired full width of the effect's 95% Monte Carlo interval.
+        outcome : str, Count or OwnQuantity, optional
+            As for `effects`. The default is the study's primary outcome.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One row per design point: the current ``width``, the runs ``needed`` (with ``needed_low`` and
+            ``needed_high``) and the smallest difference from the next point that is ``detectable`` now.
+
+        Examples
+        --------
+        >>> rough, fine = (results.precision(width)["needed"].max() for width in (0.1, 0.001))
+        >>> bool(fine > rough)
+        True
+        """
+        return with_parameters(precision_table(*self._panel(outcome), width), self.study)
+
+    def front(self, outcome: Asked | None = None) -> pd.DataFrame:
+        """Find the Pareto front of the effect and the added risk of direct war.
+
+        Parameters
+        ----------
+        outcome : str, Count or OwnQuantity, optional
+            As for `effects`. The default is the study's primary outcome.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One row per design point: ``effect`` and ``risk`` with intervals, whether it is ``on_front``, the
+            bootstrap ``chance`` of that, and the points that clearly dominate it (``beaten_by``). The effect is a
+            reduction, as ``effect_label`` says, so a lower one is better for an outcome such as survival.
+            An outcome of your own agent has no better direction; the front is that of its reduction.
+
+        Raises
+        ------
+        BadInput
+            If there are more than 500 design points.
+
+        Examples
+        --------
+        >>> results.front()["on_front"].any().item()
+        True
+        """
+        panel, estimates = self._panel(outcome)
+        return with_parameters(pareto_front(panel, estimates), self.study).assign(
+            effect_label=effect_label(estimates)
+        )
+
+    def outcome_estimates(self, outcome: Asked | None = None) -> OutcomeEstimates:
+        """Return the estimates behind `effects` for one outcome, by default the primary one."""
+        if outcome is None:
+            outcome = outcome_of_column(self.outcomes[0])
+        if not isinstance(outcome, str):
+            return OutcomeEstimates(*self._table_for(outcome))
+        if outcome not in self._outcomes:
+            self._outcomes[outcome] = OutcomeEstimates(*self._table_for(outcome))
+        return self._outcomes[outcome]
+
+    def _table_for(self, outcome: Asked, incentive: str = "") -> tuple[EstimateTable, str]:
+        """Return a table whose runs have what an outcome needs, and the outcome's name; or raise `BadInput`."""
+        table = self.tables[incentive] if incentive else self.table
+        if isinstance(outcome, Count | Ratio | OwnQuantity):
+            return self._replayed_table(outcome)
+        if not isinstance(outcome, str):
+            raise BadInput("outcome", outcome, "a single quantity, or a column of the runs")
+        if outcome in vocabulary():
+            if table.points and not incentive and Measure.of(table, outcome).selection.arm == MONITORING_ONLY:
+                raise BadInput(
+                    "outcome", outcome, "a quantity of a framework; effects are relative to monitoring only"
+                )
+            return table, outcome
+        if outcome in self.outcomes or outcome in outcomes_in(self.core_runs, self.parameters):
+            return table, outcome
+        columns = outcomes_in(self.runs, self.parameters)
+        if outcome in columns:
+            runs, without_partners = self._runs_with(outcome)
+            return self._table(without_partners, incentive, runs), outcome
+        if outcome in EVENTS:
+            return self._replayed_table(outcome)
+        names = [*dict.fromkeys([*NAMES.values(), *columns])]
+        allowed = (
+            "a quantity that `ceasefire list` shows, or a numeric column of the runs such as days_survived"
+        )
+        raise BadInput("outcome", outcome, allowed, nearest=nearest(outcome, names))
+
+    def _replayed_table(self, outcome: Asked) -> tuple[EstimateTable, str]:
+        factorial = self.about(outcome).factorial
+        cell, *_ = factorial.layout.cells.values()
+        return cell.table, factorial.measure.name
+
+    def _runs_with(self, *columns: str) -> tuple[pd.DataFrame, pd.DataFrame | None]:
+        """Return the runs and those of Ukraine alone, with these columns if they are stored."""
+        if self._reread and not {*columns} <= {*self.core_runs}:
+            return self._reread(*columns)
+        return self.core_runs, self.without_partners
+
+    def _has_direction(self, estimates: OutcomeEstimates) -> bool:
+        """Return whether more or less of an outcome is better."""
+        if estimates.column:
+            return estimates.column not in self.reported_outcomes
+        return estimates.measure.better is not None
+
+    def _panel(self, outcome: Asked | None = None) -> tuple[Panel, OutcomeEstimates]:
+        """Return an outcome's paired runs and its estimates; raise `RunFailed` if no replication is complete."""
+        estimates = self.outcome_estimates(outcome)
+        if len(self.table.points) == self.core_runs.loc[self.core_runs["arm"] == FULL, "point"].nunique():
+            panel = build_panel(estimates)
+            if panel.size:
+                return panel, estimates
+        raise RunFailed(
+            f"{self.folder}: {self.failed} of {len(self.core_runs)} runs failed, so no replication is complete at "
+            "every point and points cannot be compared; effects() has each point's own effect, and the rows of "
+            "failed runs hold the error and the command that replays it"
+        )
+
+    def survival(self) -> pd.DataFrame:
+        """Summarise how long cease-fires last in each arm, and how they end.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One row per arm: the shares ``alive``, ``collapse``, ``abrogation`` and ``direct_war`` at the
+            horizon, restricted mean survival (``days``), median survival (``half``) and the Weibull ``shape``,
+            each with ``_low`` and ``_high``. The shares are rows of `estimates`, and add up to 1 only within Monte
+            Carlo error.
+
+        Examples
+        --------
+        >>> results.survival()["arm"].iloc[0]
+        'comparison: observe-only'
+        """
+        return with_parameters(self._survival.summary(), self.study)
+
+    def incidence(self) -> pd.DataFrame:
+        """Estimate the cumulative incidence of collapse, abrogation and direct war over time.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One row per ``arm``, ``ending`` and time in ``days``, with ``share``, ``low`` and ``high``.
+
+        Examples
+        --------
+        >>> sorted(results.incidence()["ending"].unique())
+        ['abrogation', 'collapse', 'direct_war']
+        """
+        return with_parameters(self._survival.incidence(), self.study)
+
+    def hazards(self) -> pd.DataFrame:
+        """Estimate hazard ratios against monitoring only by Cox regression with clustered errors.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One row per ``arm``, ``cause`` of ending and ``kind`` (cause-specific or subdistribution): ``ratio``,
+            ``low``, ``high``, ``p``, and the p-value of a test of proportional hazards (``p_proportional``).
+
+        Examples
+        --------
+        >>> results.hazards()["reference"].iloc[0]
+        'comparison: observe-only'
+        """
+        return with_parameters(self._survival.hazards, self.study)
+
+    @cached_property
+    def _survival(self) -> StudySurvival:
+        panel, _ = self._panel()
+        return StudySurvival(self.study, self.core_runs, self.table, panel)
+
     def figure(self, name: str, outcome: str | None = None) -> Picture:
         """Render one of the study's figures as SVG, PNG and PDF.
 
@@ -573,7 +1260,7 @@ class Results(EffectAnalyses, SurvivalAnalyses, ExperimentResults):
         name : {"estimates", "endings", "survival", "hazards", "front"}
             The figure to render.
         outcome : str, optional
-            The outcome of the figure "front". The default is the study's primary outcome.
+            The outcome of the figure "front", as for `effects`. The default is the study's primary outcome.
 
         Returns
         -------
@@ -591,49 +1278,37 @@ class Results(EffectAnalyses, SurvivalAnalyses, ExperimentResults):
         >>> results.figure("front")
         Picture(front.svg, front.png, front.pdf)
         """
-        from analysis.charts.survival import (
-            MOST_CURVES,
-            MOST_PANELS,
-            MOST_RATIOS,
-            draw_endings,
-            draw_hazards,
-            draw_survival,
-        )
-
         if name not in FIGURES:
             raise BadInput("figure", name, ", ".join(FIGURES), nearest=nearest(name, FIGURES))
-        caption = self.caption(self._outcome(outcome if name == "front" else None))
         if name == "estimates":
             return Picture(self.figure_files())
-        most_points = {
-            "endings": MOST_PANELS,
-            "survival": MOST_CURVES,
-            "hazards": MOST_RATIOS,
-            "front": MOST_JOINT,
-        }
-        if len(self.panel()) > most_points[name]:
-            return Picture({})
         if name == "front":
-            return Picture(self._draw_front(self._outcome(outcome), caption))
-        caption = self._arms_note + caption
-        if name == "hazards":
-            return Picture(draw_hazards(self._titled(self._hazards), caption))
-        runs = self._titled(self._arms)
-        if name == "endings":
-            return Picture(draw_endings(incidence_by_arm(runs, self.horizon), caption))
-        return Picture(draw_survival(survival_by_arm(runs), caption))
+            return Picture(self._draw_front(outcome) if len(self.table.points) <= MOST_JOINT else {})
+        return Picture(self._survival.figure(name, self._effects_caption(self.outcome_estimates())))
 
-    def _draw_front(self, outcome: str, caption: str) -> dict[str, bytes]:
+    def _draw_front(self, outcome: str | None) -> dict[str, bytes]:
         from analysis.charts.front import draw_front
 
-        swept_values = self.panel(outcome).values
-        titles = [self._title(row) for row in swept_values.itertuples(index=False)]
-        table = as_improvements(self.front(outcome).assign(outcome=outcome))
-        if outcome in self.reported_outcomes:
+        estimates = self.outcome_estimates(outcome)
+        table = as_improvements(self.front(outcome).assign(outcome=estimates.outcome))
+        caption = self._effects_caption(estimates)
+        if not self._has_direction(estimates):
             caption += " This outcome has no better direction; the figure assumes that less of it is wanted."
         if not self.parameters or list(self.parameters) == ["framework"]:
             return draw_front(table, caption, ", ".join(self.parameters), self.study)
-        return draw_front(table.assign(label=titles), self._arms_note + caption, "design point")
+        return draw_front(
+            table.assign(label=self._survival.titles), self._survival.factors_note + caption, "design point"
+        )
+
+    def _effects_caption(self, estimates: OutcomeEstimates, latex: bool = False) -> str:
+        panel, _ = self._panel(estimates.outcome)
+        description = (
+            f"{self.study.title}. {panel.size} runs per point {self.wording.basis_words}, "
+            f"{CONFIDENCE:.0%} Monte Carlo intervals, seed {self.study.seed}; outcome: {estimates.outcome}."
+        )
+        return caption_text(
+            [description, total_warning(estimates.column), *self.wording.caveats, NO_FORECAST], latex
+        )
 
     def caption(self, outcome: str | None = None, *, paired: bool = False, latex: bool = False) -> str:
         """Return the caption of ``plot(plain=True)`` or, for an outcome, of a figure of its effects.
@@ -641,7 +1316,7 @@ class Results(EffectAnalyses, SurvivalAnalyses, ExperimentResults):
         Parameters
         ----------
         outcome : str, optional
-            A numeric column of `runs`.
+            As for `effects`.
         paired : bool, default False
             Whether the plot shows differences.
         latex : bool, default False
@@ -659,9 +1334,15 @@ class Results(EffectAnalyses, SurvivalAnalyses, ExperimentResults):
         """
         if outcome is None:
             return super().caption(paired=paired, latex=latex)
-        notes = [explain_total(self.wording, self._outcome(outcome)), *self.wording.caveats, NO_FORECAST]
-        description = (
-            f"{self.study.title}. {self.panel().size} runs per point {self.wording.basis_words}, "
-            f"{CONFIDENCE:.0%} Monte Carlo intervals, seed {self.study.seed}; outcome: {self._outcome(outcome)}."
-        )
-        return caption_text([description, *notes], latex)
+        return self._effects_caption(self.outcome_estimates(outcome), latex)
+
+
+def _stored_runs(stored: ResultsFolder, *more: str) -> tuple[pd.DataFrame, pd.DataFrame | None]:
+    """Read a folder's runs, and those of Ukraine alone, with the usual columns and `more`."""
+    runs = stored.load(run_columns(stored.study, "scenario", *more), categories=True)
+    return runs, stored.without_partners(*more)
+
+
+def _pooled_runs(stored: ResultsFolder, *more: str) -> tuple[pd.DataFrame, pd.DataFrame | None]:
+    """Pool a sampled study's runs, and those of Ukraine alone, with the usual columns and `more`."""
+    return pool_sample(stored, *more)[1:]

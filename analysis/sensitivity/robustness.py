@@ -14,8 +14,8 @@ import pandas as pd
 
 from analysis.estimation.contrasts import p_values
 from analysis.estimation.estimate_table import EstimateTable
-from analysis.estimation.outcome_estimates import OutcomeEstimates
-from analysis.estimation.panel import Panel, build_panel, estimate_columns, matched, paired_estimates
+from analysis.estimation.outcome_estimates import OutcomeEstimates, outcome_of_column
+from analysis.estimation.panel import Panel, build_panel, estimate_columns, matched
 from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import SMALL_RELATIVE, is_change
 from analysis.wording.labels import ZERO_BASELINE
@@ -72,7 +72,7 @@ def compare_alternatives(table: Panel, estimates: OutcomeEstimates) -> pd.DataFr
 
     effects = [estimates.effect(table.points[place]) for place in places]
     moved = differences_from(reference_assumptions)
-    influences = paired_estimates(table, estimates.outcome).difference(places, reference_assumptions)
+    influences = table.effects.difference(places, reference_assumptions)
     data = {
         assumption_column: np.repeat(assumptions, len(cases)),
         case_column: np.tile(cases, len(assumptions)),
@@ -161,5 +161,5 @@ def alternatives_table(study: Study, runs: pd.DataFrame, table: EstimateTable) -
     """Return `compare_alternatives` for a study's primary outcome; None unless it has alternative assumptions."""
     if named_pair(study) is None:
         return None
-    panel = build_panel(runs, study.varied(), study.outcomes)
-    return compare_alternatives(panel, OutcomeEstimates(table, study.outcomes[0]))
+    estimates = OutcomeEstimates(table, outcome_of_column(study.outcomes[0]))
+    return compare_alternatives(build_panel(estimates), estimates)

@@ -7,7 +7,7 @@ import re
 from collections import Counter
 from typing import TYPE_CHECKING, NamedTuple
 
-from analysis.estimation.quantity_types import MORE_IS_BETTER
+from analysis.estimation.vocabulary import quantity_of_column
 from analysis.wording.setting_words import setting_label, value_words
 from environment.frameworks.names import PLAN
 from environment.support.formatting import fixed
@@ -61,12 +61,6 @@ OUTCOME_LABELS = (
 """The outcomes that are printed for a single run, in order."""
 
 
-def effect_label(outcome: str) -> str:
-    """Say what the column ``effect`` means for an outcome, including its sign if an increase is an improvement."""
-    sign = " (negative is an increase, which is better)" if outcome in MORE_IS_BETTER else ""
-    return f"relative reduction in {outcome_name(outcome)}{sign}"
-
-
 def format_outcome(value: object) -> str:
     """Format an outcome for printing: floats with two decimals, and names with spaces for underscores."""
     return (
@@ -101,7 +95,10 @@ def total_warning(outcome: str) -> str:
     """Return the sentence that must accompany an effect on a total per run; empty for any other outcome."""
     if not TOTALS.fullmatch(outcome):
         return ""
-    return f"Longer cease-fires hold more events, so {outcome_subject(outcome)} can rise while the yearly rate falls."
+    subject = outcome_subject(outcome)
+    warning = f"Longer cease-fires hold more events, so {subject} can rise while the yearly rate falls."
+    rate = quantity_of_column(outcome)
+    return f"{warning} That rate is the quantity {rate.name}." if rate and rate.yearly else warning
 
 
 def outcome_name(outcome: str) -> str:

@@ -43,13 +43,10 @@ def estimates_of(panel, outcome="violence"):
     """Return the estimates of the runs that a panel at fixed parameters holds."""
     frames = []
     for place, point in enumerate(panel.points):
-        for arm, columns in (("full", panel.treated), ("observe-only", panel.control)):
-            runs = {"days_survived": 365.0} | {name: values[:, place] for name, values in columns.items()}
-            runs |= {
-                "replication": panel.replications,
-                "war_risk": runs.get("direct_war", 0.0),
-                "ending": "survived",
-            }
+        arms = [("full", panel.treated, panel.added_risk[:, place]), ("observe-only", panel.control, 0.0)]
+        for arm, values, risk in arms:
+            runs = {"days_survived": 365.0, outcome: values[:, place], "war_risk": risk}
+            runs |= {"replication": range(panel.size), "ending": "survived"}
             frames.append(pd.DataFrame(runs).assign(arm=arm, point=point, baseline=point))
     runs = pd.concat(frames).assign(framework="f", status="done")
     return OutcomeEstimates(EstimateTable(runs, ()), outcome)

@@ -31,6 +31,7 @@ from analysis.estimation.estimate_table import (
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import level, simultaneous_difference
 from analysis.estimation.quantities import (
+    ATTACKS,
     COMMITMENTS_KEPT,
     HOLDS,
     PREVENTED,
@@ -40,7 +41,7 @@ from analysis.estimation.quantities import (
     TERM,
     YEARLY,
 )
-from analysis.estimation.reach import ATTACKS, REACHED, find_target_value, response_curve
+from analysis.estimation.reach import REACHED, find_target_value, response_curve
 from analysis.estimation.residuals import adjusted_outcome, war_risk
 from analysis.estimation.study_tables import own_violator
 from analysis.formats.table_files import csv_text
@@ -307,8 +308,8 @@ def _over_reliability(table: EstimateTable, points: Mapping[str, int]) -> Select
         yield SPARED, case, table.get(SPARED, points[case], MONITORING_ONLY).bare
     if len(arms) < 2:
         return
-    tested = [(RELIABLE[case], own[OWN].runs, own[MONITORING_ONLY].runs) for case, own in arms.items()]
-    curve = response_curve(tested, ATTACKS)
+    tested = [(RELIABLE[case], own[OWN], own[MONITORING_ONLY]) for case, own in arms.items()]
+    curve = response_curve(tested, QUANTITIES[ATTACKS])
     reached = find_target_value(curve, HALF)
     if reached.status == REACHED:  # open ends of its interval become the ends of the range
         ends = reached.value, max(reached.low, RELIABILITIES[0]), min(reached.high, 1.0)

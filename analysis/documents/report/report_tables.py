@@ -12,7 +12,6 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
-from analysis.answers.totals import outcome_note
 from analysis.documents.report.measured_numbers import (
     BEFORE,
     DECLARED,
@@ -34,6 +33,7 @@ from analysis.estimation.deterrence import (
 )
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate
+from analysis.estimation.outcome_estimates import improvement_sign
 from analysis.estimation.point_columns import joined, place_cells, place_columns
 from analysis.estimation.quantities import HOLDS
 from analysis.estimation.quantity_text import describe_period
@@ -41,11 +41,11 @@ from analysis.estimation.reported import ENDS
 from analysis.estimation.spread import notable_runs
 from analysis.estimation.study_tables import ending_estimates
 from analysis.estimation.survival.curves import CAUSES, TITLES
-from analysis.estimation.vocabulary import improvement_sign
 from analysis.formats.table_files import csv_text
 from analysis.formats.tables import MOST_ROWS, Cell, Table, text_table
 from analysis.results.range_results import ranges_table
 from analysis.sensitivity.robustness import alternatives_table
+from analysis.wording.effect_words import outcome_note
 from analysis.wording.labels import describe_value, outcome_name
 from analysis.wording.named_numbers import NUMERAL, NamedEstimate, Selector, part_of
 from analysis.wording.phrases import capital
@@ -339,7 +339,7 @@ def effect_tables(data: ReportContext) -> list[Table]:
         f"Outcome: {outcome_name(outcomes[0])}. Effect = 1 - mean under the framework / mean with monitoring only, on "
         f"the same random numbers. {split}"
     )
-    effect = f"{effect.strip()} {outcome_note(data.results.wording, primary)}"
+    effect = f"{effect.strip()} {outcome_note(primary, outcomes[0])}"
     days = (
         "Days in force are counted up to the horizon. The added risk is the difference from monitoring only."
     )
@@ -374,7 +374,7 @@ def _other_effects(data: ReportContext, outcomes: Sequence[str]) -> Iterator[Tab
         rows, change = effects_in(data.results.table, data.runs, [outcome]), "fall"
         if rows["effect"].isna().all():
             continue
-        note = outcome_note(data.results.wording, rows) if data.talks is None else ""
+        note = outcome_note(rows, outcome) if data.talks is None else ""
         columns = columns_of("effect" if data.talks is None else "talks-effect")
         if data.talks is None and improvement_sign(outcome) < 0:
             rows, change = as_improvements(rows), "rise"

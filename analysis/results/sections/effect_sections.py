@@ -8,7 +8,7 @@ from __future__ import annotations
 import math
 import re
 import tomllib
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
@@ -16,23 +16,24 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answers.totals import outcome_note
 from analysis.estimation.contrasts import CONTROL, MOST_POINTS, PAIRS
 from analysis.estimation.deterrence import PARTS, as_improvements, has_parts
 from analysis.estimation.estimate_table import ATTACKS, CALIBRATED
 from analysis.estimation.estimates import CONFIDENCE, FEW
 from analysis.estimation.heterogeneity import MOST_PERMUTED
+from analysis.estimation.outcome_estimates import improvement_sign
 from analysis.estimation.point_columns import Row, cell, joined, with_parameters
-from analysis.estimation.quantities import HEADLINE, HOLDS, QUANTITIES
+from analysis.estimation.quantities import HEADLINE, QUANTITIES
 from analysis.estimation.quantity_text import describe_period, format_measure
 from analysis.estimation.reported import ENDS
-from analysis.estimation.study_tables import headline_view
+from analysis.estimation.study_tables import DIFFERENCES, headline_view
 from analysis.estimation.survival.hazards import MOST_ROWS as MOST_FITTED
-from analysis.estimation.vocabulary import improvement_sign
+from analysis.estimation.vocabulary import Measure
 from analysis.formats.tables import Columns, Table, json_rows, narrow_head
 from analysis.results.sections.reach_text import HALF, describe_target, reach_sentence
-from analysis.wording.labels import SHORT_NAMES, incentive_level
-from environment.support.formatting import MISSING, filled, fixed, format_points, typeset
+from analysis.wording.effect_words import outcome_note, subject_of
+from analysis.wording.labels import SHORT_NAMES, incentive_level, outcome_subject
+from environment.support.formatting import MISSING, filled, fixed, typeset
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.settings.plain_names import INCENTIVE, PLAIN_LEVELS, VIOLATOR
 
@@ -90,7 +91,7 @@ class Section:
 
 def build_sections(
     results: Results,
-    names: Iterable[str],
+    names: Sequence[str],
     outcome: str | None = None,
     width: float = WIDTH,
     target: float = HALF,
@@ -106,15 +107,20 @@ def build_sections(
     target
         The relative improvement that the table ``reach`` looks for.
     """
-    measured = outcome or results.outcomes[0]
+    estimates = results.outcome_estimates(outcome)
+    measured = estimates.outcome
     effects = results.effects(measured)
+    sign = 1 if estimates.is_comparison else improvement_sign(measured)
+    subject = subject_of(estimates)
     frames: Mapping[str, Callable[[], pd.DataFrame]] = {
-        "reach": lambda: results.reach(target, outcome),
+        "reach": lambda: (
+            pd.DataFrame() if estimates.is_comparison and len(names) > 1 else results.reach(target, outcome)
+        ),
         "headline": lambda: with_parameters(headline_view(results.tables), results.study),
-        "differences": results.differences,
+        "differences": lambda: results.differences(outcome),
         "contrasts": lambda: results.contrasts(CONTROL, measured),
         "pairs": lambda: results.contrasts(PAIRS, measured),
-        "parts": lambda: as_improvements(effects),
+        "parts": lambda: as_improvements(effects) if sign < 0 else effects,
         "same": lambda: _homogeneity(results, measured),
         "along": lambda: results.slopes(measured),
         "interactions": lambda: results.interactions(measured),
@@ -123,9 +129,11 @@ def build_sections(
         "survival": results.survival,
         "hazards": lambda: results.hazards().dropna(subset="ratio").reset_index(drop=True),
     }
-    sign = improvement_sign(measured)
     blanks: dict[str, Any] = {
-        **_outcome_blanks(measured),
+        "effect": subject if estimates.is_comparison else _relative_change(subject, sign),
+        "baseline": estimates.baseline,
+        "subjects": {ATTACKS: QUANTITIES[ATTACKS].words, measured: subject},
+        "measures": {key: Measure.named(key) for key in DIFFERENCES} | {measured: estimates.measure},
         "width": width,
         "by": describe_target(target),
         "until": "the last day of each arm"
@@ -146,7 +154,7 @@ def build_sections(
     # A section has its own note on what the effect means, and may reverse its sign.
     made = ((name, frames[name]().drop(columns="effect_label", errors="ignore")) for name in names)
     sections = [_section(name, frame, sign, blanks) for name, frame in made if len(frame)]
-    caution = outcome_note(results.wording, effects)
+    caution = outcome_note(effects, estimates.column)
     return [
         replace(each, note=f"{each.note}\n{caution}")
         if caution and each.name not in WITHOUT_OUTCOME
@@ -158,16 +166,17 @@ def build_sections(
 def parts_section(effects: pd.DataFrame, outcome: str) -> Section:
     """Return the section ``parts`` for the rows of a table of effects that are about one outcome."""
     rows = as_improvements(joined(effects[effects["outcome"] == outcome]))
-    return _section("parts", rows, improvement_sign(outcome), _outcome_blanks(outcome))
+    sign = improvement_sign(outcome)
+    return _section("parts", rows, sign, {"effect": _relative_change(outcome_subject(outcome), sign)})
 
 
-def _outcome_blanks(outcome: str) -> dict[str, Any]:
-    return {"outcome": outcome, "change": "fall" if improvement_sign(outcome) > 0 else "rise"}
+def _relative_change(subject: str, sign: int) -> str:
+    return f"the relative {'fall' if sign > 0 else 'rise'} in {subject}"
 
 
 def _homogeneity(results: Results, outcome: str) -> pd.DataFrame:
     tested = results.homogeneity_test(outcome)
-    return pd.DataFrame([vars(tested)]) if len(results.panel(outcome)) > 1 else pd.DataFrame()
+    return pd.DataFrame([vars(tested)]) if len(results.table.points) > 1 else pd.DataFrame()
 
 
 def _section(name: str, frame: pd.DataFrame, sign: int, blanks: Mapping[str, Any]) -> Section:
@@ -189,14 +198,17 @@ def _section(name: str, frame: pd.DataFrame, sign: int, blanks: Mapping[str, Any
             if each.key in frame
         }
     elif name == "differences":
+        measures = blanks["measures"]
         columns |= {
-            "quantity": lambda row: QUANTITIES[row["quantity"]].head.format(year="").strip(),
-            "difference": _difference,
+            "quantity": lambda row: _difference_label(measures[row["quantity"]]),
+            "difference": lambda row: _difference(row, measures[row["quantity"]]),
         }
         if blanks["calibrated"]:
-            columns["90% interval over\nparameter sets"] = _interval_over_sets
+            columns["90% interval over\nparameter sets"] = lambda row: _interval_over_sets(
+                row, measures[row["quantity"]]
+            )
     elif name == "reach":
-        columns["answer"] = reach_sentence
+        columns["answer"] = partial(reach_sentence, blanks["subjects"])
     elif (name == "pairs" and len({*frame["point"], *frame["other"]}) > MOST_POINTS) or (
         name == "hazards" and frame["runs"].max() == MOST_FITTED // 2
     ):
@@ -207,28 +219,28 @@ def _section(name: str, frame: pd.DataFrame, sign: int, blanks: Mapping[str, Any
     return Section(name, words["title"].format(**blanks), note.format(**blanks), frame, columns)
 
 
-def _in_unit(row: Row, value: float) -> str:
-    """Format a difference in attacks per year, or in percentage points for any other quantity."""
-    return (
-        fixed(value, 2)
-        if row["quantity"] == ATTACKS
-        else format_points(value, 1 if row["quantity"] == HOLDS else 2)
-    )
+def _difference_label(measure: Measure) -> str:
+    return measure.quantity.head.format(year="").strip() if measure.name in DIFFERENCES else measure.label
 
 
-def _difference(row: Row) -> str:
+def _in_unit(measure: Measure, value: float) -> str:
+    """Format a difference, in percentage points if the quantity is a percentage."""
+    return measure.number(value, 1 if measure.is_survival else 2)
+
+
+def _difference(row: Row, measure: Measure) -> str:
     value, low, high = (row["difference" + end] for end in ENDS)
     if math.isnan(value):
         return "-"
-    interval = "" if math.isnan(low) else f" [{_in_unit(row, low)}, {_in_unit(row, high)}]"
-    text = _in_unit(row, value)
+    interval = "" if math.isnan(low) else f" [{_in_unit(measure, low)}, {_in_unit(measure, high)}]"
+    text = _in_unit(measure, value)
     sign = "+" if float(text) > 0 else ""
     return f"{sign}{text}{interval}"
 
 
-def _interval_over_sets(row: Row) -> str:
+def _interval_over_sets(row: Row, measure: Measure) -> str:
     low, high = row["likely_low"], row["likely_high"]
-    return "-" if math.isnan(low) else f"{_in_unit(row, low)} to {_in_unit(row, high)}"
+    return "-" if math.isnan(low) else f"{_in_unit(measure, low)} to {_in_unit(measure, high)}"
 
 
 def _cell(row: Row, column: str | Mapping[str, Any], sign: int) -> str:

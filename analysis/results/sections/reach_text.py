@@ -6,34 +6,25 @@ import math
 from collections.abc import Mapping
 from typing import Any
 
+from analysis.estimation.outcome_estimates import improvement_sign
 from analysis.estimation.quantities import COMMITMENTS_KEPT
-from analysis.estimation.reach import ATTACKS, EVERYWHERE, NO_BASELINE, NOWHERE, TOO_FEW
+from analysis.estimation.reach import EVERYWHERE, NO_BASELINE, NOWHERE, TOO_FEW
 from analysis.estimation.reported import ENDS
-from analysis.estimation.vocabulary import improvement_sign
-from analysis.wording.labels import RELIABILITY, outcome_subject
+from analysis.wording.labels import RELIABILITY
 from analysis.wording.phrases import capital
 from analysis.wording.setting_words import is_share, setting_name, tick_words
 from environment.support.formatting import estimated, format_points
 from experiments.settings.labels import label_of
 
 HALF = 0.5
-NAMES = {
-    ATTACKS: "major attacks a year",
-    "violence": "violence summed to the horizon",
-    "days_survived": "days survived",
-}
-PLURAL = ("major attacks", "days", "violations", "deadlines")
-"""Prefixes of the outcome names that take a plural verb."""
 
 
-def reach_sentence(row: Mapping[Any, Any]) -> str:
-    """Return a sentence that describes one row of `analysis.estimation.reach.reach_table`."""
-    outcome = str(row["outcome"])
+def reach_sentence(subjects: Mapping[str, str], row: Mapping[Any, Any]) -> str:
+    """Return a sentence on one row of `analysis.estimation.reach.reach_table`. `subjects` names the outcomes."""
     parameter = str(row["parameter"])
-    name = NAMES.get(outcome, outcome_subject(outcome))
-    is_plural = name.startswith(PLURAL)
-    change = "rise" if _is_rise(outcome) else "fall"
-    verb = change if is_plural else f"{change}s"
+    name = subjects[row["outcome"]]
+    change = "rise" if improvement_sign(row["outcome"]) < 0 else "fall"
+    verb = f"{change}s"
     subject = capital(name)
     by_target = describe_target(float(row["target"]))
     claim = f"{subject} {verb} {by_target}"
@@ -53,9 +44,8 @@ def reach_sentence(row: Mapping[Any, Any]) -> str:
     if status == NOWHERE:
         end = row["last"] if row["rising"] else row["first"]
         end_words = _format_value(parameter, end) + _unit(parameter)
-        auxiliary = "do" if is_plural else "does"
         return (
-            f"{subject} {auxiliary} not {change} {by_target} within the range tested: the {change} at its end, "
+            f"{subject} does not {change} {by_target} within the range tested: the {change} at its end, "
             f"where {setting_name(parameter)} is {end_words}, is {_best_improvement(row)}{context}."
         )
     return f"{claim} once {_threshold_clause(parameter, row)}{context}."
@@ -102,9 +92,5 @@ def _unit(parameter: str) -> str:
 
 def _best_improvement(row: Mapping[Any, Any]) -> str:
     """Format the improvement at the end of the range. Only a fall is limited to 100%."""
-    high = row["best_high"] if _is_rise(row["outcome"]) else min(row["best_high"], 1.0)
+    high = row["best_high"] if improvement_sign(row["outcome"]) < 0 else min(row["best_high"], 1.0)
     return estimated(row["best"], row["best_low"], high, 0, style=format_points, unit="%")
-
-
-def _is_rise(outcome: str) -> bool:
-    return outcome != ATTACKS and improvement_sign(outcome) < 0

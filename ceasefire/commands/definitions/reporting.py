@@ -56,8 +56,8 @@ from ceasefire.commands.stopping import guarded
 @workers_option
 @option(
     "--outcome",
-    help="Outcome that the sections analyse, such as days_survived. Alone, it prints the section contrasts. "
-    "[default: the study's primary outcome]",
+    help="Quantity or column of the runs that the sections analyse, such as survival. Alone, it prints the section "
+    "contrasts. [default: the study's primary outcome]",
     metavar="NAME",
 )
 @option(

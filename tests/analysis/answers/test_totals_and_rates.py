@@ -1,11 +1,10 @@
-"""Totals per run come with their yearly rates, and thresholds are found for any quantity."""
+"""Totals per run are told from yearly rates, and thresholds are found for any quantity."""
 
 import numpy as np
 import pytest
 from matplotlib.figure import Figure
 
 import ceasefire
-from analysis.answers.totals import format_rate, yearly_rate
 from analysis.estimation.quantities import QUANTITIES
 from analysis.results.sections.effect_sections import build_sections
 from analysis.results.study_results import Results
@@ -38,13 +37,12 @@ def texts(results, outcome):
 
 
 @pytest.mark.slow
-def test_a_total_that_rises_is_shown_with_the_rate_that_falls(results):
-    rate = results.estimate("incursions", 1)
-    assert results.effects("violations_4")["effect"][1] < -0.2 and rate.value == pytest.approx(8)
+def test_a_total_that_rises_is_shown_with_the_name_of_the_rate_that_falls(results):
+    assert results.effects("violations_4")["effect"][1] < -0.2
+    assert results.effects("incursions")["effect"][1] == pytest.approx(0.2)
     for text in texts(results, "violations_4"):
-        assert (
-            total_warning("violations_4") in text and format_rate(yearly_rate("violations_4"), rate) in text
-        )
+        assert total_warning("violations_4") in text and "quantity incursions" in text
+    assert not any("Longer cease-fires" in text for text in texts(results, "incursions"))
 
 
 @pytest.mark.slow
@@ -56,12 +54,6 @@ def test_a_baseline_of_zero_is_not_blamed_on_the_runs(results):
 def test_every_column_behind_a_yearly_rate_is_known_to_be_a_total():
     columns = {column for each in QUANTITIES.values() if each.yearly for column in each.columns}
     assert {column for column in columns if not TOTALS.fullmatch(column)} == {"days_survived", "ending"}
-
-
-def test_a_quantity_without_a_single_column_gets_the_call_that_takes_it(results):
-    for method in (results.effects, results.slopes):
-        with pytest.raises(ceasefire.BadInput, match=r'about\("shelling"\)'):
-            method("shelling")
 
 
 @pytest.mark.parametrize(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from dataclasses import astuple
+from dataclasses import astuple, replace
 
 import numpy as np
 import pandas as pd
@@ -155,16 +155,19 @@ def violence_in(runs):
 
 def comparisons(runs: pd.DataFrame) -> dict[str, pd.DataFrame]:
     """Return every table that compares design points."""
-    panel = build_panel(runs, ["reliability"], ["violence"])
-    grid = build_panel(runs.assign(a=runs["point"] // 2, b=runs["point"] % 2), ["a", "b"], ["violence"])
     estimates = violence_in(runs)
+    panel = build_panel(estimates)
+    grid = replace(panel, values=pd.DataFrame({"a": [0, 0, 1, 1], "b": [0, 1, 0, 1]}))
+    days = build_panel(OutcomeEstimates(estimates.table, "days_survived"))
     return {
         **{kind: contrasts(panel, estimates, kind).drop(columns="pairs") for kind in KINDS},
-        "same": pd.DataFrame([vars(homogeneity_test(panel, "days_survived"))]),
-        "slopes": effect_slopes(panel, "violence"),
+        "same": pd.DataFrame([vars(homogeneity_test(days, "days_survived"))]),
+        "slopes": effect_slopes(panel),
         "interactions": interactions(grid, estimates),
         "front": pareto_front(panel, estimates),
-        "reach": reach_table(response_curves(runs, ["reliability"], ["violence"]), 0.5).drop(columns="runs"),
+        "reach": reach_table(response_curves({"marginally": [estimates]}, ["reliability"]), 0.5).drop(
+            columns="runs"
+        ),
     }
 
 
@@ -191,7 +194,7 @@ def test_too_few_blocks_give_no_test() -> None:
 def test_the_runs_needed_are_counted_in_runs() -> None:
     runs = study_runs(60)
     once, copies = (
-        precision_table(build_panel(each, ["reliability"], ["violence"]), violence_in(each), 0.05)
+        precision_table(build_panel(violence_in(each)), violence_in(each), 0.05)
         for each in (runs, repeated(runs))
     )
     counts = ["pairs", "needed", "needed_low", "needed_high", "step_needed"]

@@ -24,14 +24,15 @@ from analysis.estimation.contrasts import (
     simultaneous_intervals,
 )
 from analysis.estimation.deterrence import effect_part
+from analysis.estimation.estimate_table import EstimateTable
 from analysis.estimation.estimates import Estimate, Paired, corrected_interval
 from analysis.estimation.estimators import difference
 from analysis.estimation.front import dominates, pareto_front
 from analysis.estimation.heterogeneity import effect_slopes, homogeneity_test, interactions, wald_test
+from analysis.estimation.outcome_estimates import OutcomeEstimates
 from analysis.estimation.paired_runs import relative_fall
-from analysis.estimation.panel import Panel, build_panel, paired_estimates
+from analysis.estimation.panel import Panel, build_panel
 from analysis.estimation.precision import detectable_difference, precision_table, runs_needed
-from environment.errors import BadInput
 from tests.support.effect_tables import estimates_of
 
 CASES = {"mild": (0.35, 0.30, 0.15), "skewed": (0.12, 0.45, 0.02)}
@@ -97,10 +98,7 @@ def panel_of(treated: Any, control: Any, values: pd.DataFrame | None = None, war
     values = pd.DataFrame({"reliability": np.arange(points) / 10}) if values is None else values
     labels = tuple(str(k) for k in range(points))
     wars = np.zeros_like(treated) if war is None else war
-    return Panel(
-        tuple(range(points)), labels, values, np.arange(len(treated)),
-        {"violence": treated, "direct_war": wars}, {"violence": control, "direct_war": np.zeros_like(control)},
-    )  # fmt: skip
+    return Panel(tuple(range(points)), labels, values, treated, control, wars)
 
 
 @pytest.mark.slow
@@ -231,9 +229,7 @@ def test_an_outcome_that_is_zero_in_all_treated_runs_has_no_test():
     assert np.isnan([*ends, alone.low, alone.high, alone.error]).all()
     assert math.isnan(precision_table(*with_estimates(table), 0.1)["needed"][0])
     assert contrasts(*with_estimates(table))["p"].notna().tolist() == [False, True, True, True]
-    some = paired_estimates(table, "violence").combined(
-        np.array([[1.0, 0.0], [-1.0, 1.0], [0.0, -1.0], [0.0, 0.0]])
-    )
+    some = table.effects.combined(np.array([[1.0, 0.0], [-1.0, 1.0], [0.0, -1.0], [0.0, 0.0]]))
     assert np.isnan(some.value).tolist() == np.isnan(some.error).tolist() == [True, False]
 
 
@@ -277,7 +273,7 @@ def test_wald_is_hotellings_test():
 def test_known_slopes_and_interactions_are_recovered():
     random = np.random.default_rng(10)
     table = grid(random, 4000, [[0.9, 0.8], [0.7, 0.6], [0.5, 0.4]])  # effect: + .4 per unit of r, + .1 / 6 h
-    slopes = effect_slopes(table, "violence").set_index("parameter")
+    slopes = effect_slopes(table).set_index("parameter")
     assert slopes.loc["reliability", "low"] <= 0.4 <= slopes.loc["reliability", "high"]
     assert slopes.loc["delay", "slope"] == pytest.approx(0.1 / 6, abs=0.002)
     assert (slopes["p_same"] < 1e-6).all() and slopes.loc["reliability", "p_line"] > 0.01
@@ -291,7 +287,7 @@ def test_known_slopes_and_interactions_are_recovered():
 def test_the_estimated_number_of_runs_gives_the_requested_width():
     random, width = np.random.default_rng(12), 0.1
     treated, control, *_ = cease_fires(4000, random)
-    needed = runs_needed(paired_estimates(one_point(treated, control), "violence").influence[:, 0], width)
+    needed = runs_needed(one_point(treated, control).effects.influence[:, 0], width)
     assert needed.low < needed.value < needed.high
     widths = []
     for _ in range(40):
@@ -344,10 +340,7 @@ def test_front_probabilities_are_certain_for_distant_points_and_uncertain_for_si
 def test_the_front_prefers_more_of_an_outcome_for_which_more_is_better():
     control = np.full((40, 2), 100.0)
     table = panel_of(control * [1.1, 1.3], control)
-    treated, control = (
-        {**each, "days_survived": each["violence"]} for each in (table.treated, table.control)
-    )
-    found = pareto_front(*with_estimates(replace(table, treated=treated, control=control), "days_survived"))
+    found = pareto_front(*with_estimates(table, "days_survived"))
     assert found["effect"].tolist() == pytest.approx([-0.1, -0.3])
     assert found[["on_front", "chance", "beaten_by"]].values.tolist() == [[False, 0, "1"], [True, 1, ""]]
 
@@ -376,15 +369,11 @@ def runs(size: int = 30) -> pd.DataFrame:
 
 
 def test_a_panel_has_the_replications_that_are_complete_everywhere():
-    table = build_panel(runs(), ["reliability"], ["violence"])
-    assert table.size == 29 and 5 not in table.replications and table.labels == ("0.2", "0.4")
-    assert table.treated["violence"][:, 0] == pytest.approx(2 * table.treated["violence"][:, 1])
-    assert (
-        table.treated["direct_war"].sum(axis=0).tolist() == [0, 1] and table.treated["direct_war"][3, 1] == 1
-    )
-    assert paired_estimates(table, "violence").value == pytest.approx([0.5, 0.75])
-    with pytest.raises(BadInput, match="violence"):
-        build_panel(runs(), ["reliability"], ["violense"])
+    table = build_panel(OutcomeEstimates(EstimateTable(runs(), ["reliability"]), "violence"))
+    assert table.size == 29 and table.labels == ("0.2", "0.4")
+    assert table.treated[:, 0] == pytest.approx(2 * table.treated[:, 1])
+    assert table.added_risk.sum(axis=0).tolist() == [0, 1] and table.added_risk[3, 1] == 1
+    assert table.effects.value == pytest.approx([0.5, 0.75])
 
 
 def test_intervals_of_the_share_prevented_never_exceed_one():
@@ -393,8 +382,7 @@ def test_intervals_of_the_share_prevented_never_exceed_one():
     table = with_estimates(panel_of(treated, control))
     assert contrasts(*table)["effect_high"][0] == pareto_front(*table)["high"][0] == 1
     panel = panel_of(np.tile([-1.0, 1.0], 20)[:, None], control)
-    treated, control = ({**each, "balance": each["violence"]} for each in (panel.treated, panel.control))
-    signed = with_estimates(replace(panel, treated=treated, control=control), "balance")
+    signed = with_estimates(replace(panel, most=math.inf), "balance")
     assert contrasts(*signed)["effect_high"][0] > 1
 
 

@@ -8,8 +8,10 @@ import numpy as np
 import pandas as pd
 import pytest
 
+from analysis.estimation.estimate_table import EstimateTable
+from analysis.estimation.outcome_estimates import OutcomeEstimates
+from analysis.estimation.quantities import ATTACKS
 from analysis.estimation.reach import (
-    ATTACKS,
     EVERYWHERE,
     NOWHERE,
     REACHED,
@@ -107,7 +109,10 @@ def test_a_sweep_has_an_answer_for_each_outcome():
         framework="multi-tier", baseline=0, status="done"
     )
     runs = runs.assign(ending="survived", days_survived=365.0, violence=1.0 * runs["violations_5"])
-    table = reach_table(response_curves(runs, ["reliability"], [ATTACKS, "violence"]), 0.5)
+    outcomes = [
+        OutcomeEstimates(EstimateTable(runs, ["reliability"]), name) for name in (ATTACKS, "violence")
+    ]
+    table = reach_table(response_curves({"marginally": outcomes}, ["reliability"]), 0.5)
     assert list(table["outcome"]) == [ATTACKS, "violence"]
     for row in table.itertuples():
         assert row.status == REACHED and row.low <= 0.5 <= row.high and row.high - row.low < 0.2
@@ -118,6 +123,7 @@ ROW = {
     "low": 0.21, "high": 0.36, "rising": True, "best": 0.3, "best_low": 0.2, "best_high": 0.4,
     "first": 0.1, "last": 1.0,
 }  # fmt: skip
+SUBJECTS = {ATTACKS: "the rate of attacks", "days_survived": "the time in force", "violence": "violence"}
 DELAY = {"parameter": "verification.delay_hours", "value": 12.0, "low": 9.0, "high": 15.0, "rising": False}
 
 
@@ -128,27 +134,27 @@ DELAY = {"parameter": "verification.delay_hours", "value": 12.0, "low": 9.0, "hi
             {"kept": 0.33, "kept_low": 0.29, "kept_high": 0.4},
             "33 of 100 commitments [29, 40], at a reliability of 27%",
         ),
-        ({}, "Major attacks a year fall by half once the partners' reliability is at least 27% [21%, 36%]."),
+        ({}, "The rate of attacks falls by half once the partners' reliability is at least 27% [21%, 36%]."),
         ({"parameter": "reliability.usa", "kept": 0.5}, "reliability of the United States is at least 27%"),
-        ({"target": 0.3}, "fall by 30% once"),
+        ({"target": 0.3}, "falls by 30% once"),
         ({"high": math.inf}, "[21%, above 100%]"),
         ({"low": -math.inf}, "[below 10%, 36%]"),
-        ({"status": NOWHERE}, "do not fall by half within the range tested"),
+        ({"status": NOWHERE}, "does not fall by half within the range tested"),
         (
             {"status": EVERYWHERE},
-            "fall by half or more at every tested value of the partners' reliability, 10% to 100%",
+            "falls by half or more at every tested value of the partners' reliability, 10% to 100%",
         ),
         ({"status": TOO_FEW}, "These runs are too few to say"),
-        ({"outcome": "days_survived"}, "Days survived rise by half"),
+        ({"outcome": "days_survived"}, "The time in force rises by half"),
         (DELAY, "once the mean time to verify an incident is at most 12 [9, 15] hours."),
     ],
 )
 def test_the_sentence_follows_what_was_found(changes, words):
-    assert words in reach_sentence(ROW | changes)
+    assert words in reach_sentence(SUBJECTS, ROW | changes)
 
 
 @pytest.mark.parametrize(("outcome", "high"), [("days_survived", 120), ("violence", 100)])
 def test_only_the_interval_of_a_fall_ends_at_100_per_cent(outcome, high):
     row = {"outcome": outcome, "parameter": "reliability", "target": 0.9, "at": "", "status": NOWHERE}
     row |= {"first": 0, "last": 1, "rising": True, "best": 0.8, "best_low": 0.4, "best_high": 1.2}
-    assert f"[40, {high}]" in reach_sentence(row)
+    assert f"[40, {high}]" in reach_sentence(SUBJECTS, row)

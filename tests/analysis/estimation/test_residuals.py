@@ -264,10 +264,7 @@ def test_the_joint_test_holds_its_level_with_few_pairs_of_a_skewed_outcome():
         control = np.tile(random.gamma(2.0, 1.0, (20, 1)), 6)
         treated = control * 0.3 + 200.0 * (random.random((20, 6)) < 0.1)  # rare endings decide
         values = pd.DataFrame({"reliability": np.arange(6.0)})
-        table = Panel(
-            tuple(range(6)), tuple("abcdef"), values, np.arange(20),
-            {"violence": treated}, {"violence": control + 50.0},
-        )  # fmt: skip
+        table = Panel(tuple(range(6)), tuple("abcdef"), values, treated, control + 50.0, 0 * treated)
         found.append(homogeneity_test(table, "violence").p)
     assert np.mean(np.array(found) < 0.05) <= 0.09
 

@@ -160,10 +160,8 @@ def test_an_own_outcome_has_an_effect_but_no_improvement():
 
 
 @pytest.mark.slow
-def test_a_quantity_with_one_column_is_accepted_as_an_outcome():
+def test_a_quantity_with_one_column_stands_for_it_among_the_outcomes_of_a_study():
     results = toy_results(RELIABILITY, rising)
-    assert results.effects("incursions").equals(results.effects("violations_4"))
-    assert results.caption("cost") == results.caption("responder_cost")
     study = results.study.model_copy(update={"outcomes": ("cost", "war_risk", "responder_cost")})
     assert configured(study).outcomes == ("responder_cost", "war_risk")
 

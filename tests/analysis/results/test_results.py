@@ -177,15 +177,10 @@ def test_sampled_points_get_their_answer_and_no_tables_of_a_grid(tmp_path, metho
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["ending", "seed", "reliability", "violense"])
+@pytest.mark.parametrize("name", ["status", "seed", "reliability", "violense"])
 def test_columns_that_are_not_outcomes_are_refused(folder, name):
     done = invoke(str(folder), "--outcome", name)
-    allowed = set(done.output.partition("allowed: ")[2].partition("; did")[0].strip().split(", "))
-    assert done.exit_code == 2 and {"violence", "days_survived"} <= allowed
-    assert (
-        not {"seed", "point", "baseline", "replication", "reliability", "ending", "status", "scenario"}
-        & allowed
-    )
+    assert done.exit_code == 2 and "a numeric column of the runs" in done.output
 
 
 @pytest.mark.slow
@@ -289,8 +284,10 @@ def test_rows_of_a_framework_from_a_file_have_their_other_parameters():
 
 @pytest.mark.slow
 def test_reach_takes_the_name_of_a_quantity(results):
-    pd.testing.assert_frame_equal(results.reach(0.3, "incursions"), results.reach(0.3, "violations_4"))
-    assert {*results.reach(0.3, "major_attacks")["outcome"]} == {"attacks"}  # per year, as by default
+    by_default = results.reach(0.3).query("outcome == 'attacks'").reset_index(drop=True)
+    pd.testing.assert_frame_equal(
+        results.reach(0.3, "major_attacks"), by_default.assign(outcome="major_attacks")
+    )
     with pytest.raises(BadInput, match="target"):
         results.reach("incursions")
 

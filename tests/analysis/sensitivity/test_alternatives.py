@@ -64,11 +64,10 @@ def table():
         for row in rows
     ]
     values = pd.DataFrame(rows, columns=["assumption", "case"])
-    both = {
-        "treated": {"violence": np.column_stack(treated)},
-        "control": {"violence": np.tile(control[:, None], (1, 9))},
-    }
-    return Panel(tuple(range(9)), tuple(map(", ".join, rows)), values, np.arange(PAIRS), **both)
+    before = np.tile(control[:, None], (1, 9))
+    return Panel(
+        tuple(range(9)), tuple(map(", ".join, rows)), values, np.column_stack(treated), before, 0 * before
+    )
 
 
 def test_a_finding_stands_is_reversed_or_is_inconclusive(table):
@@ -86,8 +85,8 @@ def test_the_order_of_the_rows_does_not_matter(table):
     shuffled = replace(
         table,
         values=table.values.iloc[order].reset_index(drop=True),
-        treated={"violence": table.treated["violence"][:, order]},
-        control={"violence": table.control["violence"][:, order]},
+        treated=table.treated[:, order],
+        control=table.control[:, order],
     )
     first, second = (
         compare_alternatives(table, estimates_of(table)),
