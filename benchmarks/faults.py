@@ -49,7 +49,7 @@ ROOT = Path(__file__).resolve().parents[1]
 FAULTS = Path(__file__).with_name("faults.json")
 SEARCHED = (
     "agents", "analysis", "ceasefire/solvers", "ceasefire/publishing", "experiments", "environment",
-    "ceasefire/api", "ceasefire/commands",
+    "ceasefire/documents", "ceasefire/api", "ceasefire/commands",
 )  # fmt: skip
 SHARES = {
     "ceasefire/solvers/": 4,

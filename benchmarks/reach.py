@@ -17,7 +17,14 @@ from typing import Any
 
 import pytest
 
-FOLDERS = ("agents", "analysis", "ceasefire/solvers", "ceasefire/publishing", "experiments")
+FOLDERS = (
+    "agents",
+    "analysis",
+    "ceasefire/solvers",
+    "ceasefire/documents",
+    "ceasefire/publishing",
+    "experiments",
+)
 TOOL = sys.monitoring.COVERAGE_ID
 
 

@@ -34,8 +34,14 @@ COMPARISONS = "comparisons"
 
 def answer_table(answer: Exhibit) -> pd.DataFrame:
     """Return the table of answer.csv: the columns that identify a case, and then those that are declared above."""
+    return rows_and_table(answer)[1]
+
+
+def rows_and_table(answer: Exhibit) -> tuple[list[NumberRow], pd.DataFrame]:
+    """Return the numbers of an answer without repetitions, and the `answer_table`, which has a row for each."""
     own_columns, records = [*WORDS, *NUMBERS, RELATIVE, COMPARISONS], []
-    for row in answer.numbers():
+    rows = [*answer.numbers()]
+    for row in rows:
         record = {f"{key}_value" if key in own_columns else key: value for key, value in row.case.items()}
         record = {key: value for key, value in record.items() if value is not None}
         if "framework" in record:
@@ -47,7 +53,8 @@ def answer_table(answer: Exhibit) -> pd.DataFrame:
             record[RELATIVE] = 100 * row.relative_change
         records.append(record | {column: getattr(shown, part) for column, part in NUMBERS.items()})
     cases = dict.fromkeys(column for record in records for column in record if column not in own_columns)
-    return pd.DataFrame(records, columns=[*cases, *own_columns]).drop_duplicates(ignore_index=True)
+    table = pd.DataFrame(records, columns=[*cases, *own_columns]).drop_duplicates()
+    return [rows[position] for position in table.index], table.reset_index(drop=True)
 
 
 def case_table(answer: Exhibit) -> pd.DataFrame:

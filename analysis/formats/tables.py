@@ -170,16 +170,18 @@ class Table:
         """Return `narrow_tabular` in a ``table`` or, if it may be too wide for one of two columns, a ``table*``."""
         if re.search(r"[\\{}%#~\s]", label):
             raise BadInput("label", label, 'a LaTeX label, such as "tab:attacks"')
-        longest = (
-            max((len(line) for cell in column for line in cell), default=0)
-            for column in self._wrapped_columns()
-        )
-        width = sum(LETTER_POINTS * letters + GAP_POINTS for letters in longest)
+        width = LETTER_POINTS * self.letters + GAP_POINTS * len(self.heads)
         kind = "table*" if width > COLUMN_POINTS else "table"
         lines = [rf"\begin{{{kind}}}", r"\centering", rf"\caption{{{latex_text(' '.join(caption.split()))}}}"]
         if label:
             lines.append(rf"\label{{{label}}}")
         return "\n".join([*lines, self.narrow_tabular().rstrip(), rf"\end{{{kind}}}", ""])
+
+    @property
+    def letters(self) -> int:
+        """The width of `narrow_tabular` in letters, without the gaps between its columns."""
+        columns = self._wrapped_columns()
+        return sum(max((len(line) for cell in column for line in cell), default=0) for column in columns)
 
     def _wrapped_columns(self) -> Iterator[list[list[str]]]:
         """Yield the lines of each column's heading and cells."""

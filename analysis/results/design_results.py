@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Self
 
 import tomli_w
 
@@ -19,13 +19,15 @@ from analysis.formats.tables import Table, caption_text
 from analysis.results.result import EstimateRow, Result
 from analysis.results.study_results import Results
 from analysis.storage.assumption_runs import FEWEST_SETS
+from analysis.storage.results_folder import ResultsFolder
 from analysis.wording.notes import ADVICE, Note
 from environment.frameworks.framework import Framework, to_mapping
 from environment.support.platforms import shell_join
 from experiments.designs.option_studies import design_again, single_option
 from experiments.designs.toml_text import study_toml
 from experiments.storage.export_folder import ExportKind, export_to
-from experiments.storage.search_folder import SearchFolder, assumptions_stage
+from experiments.storage.layout import SEARCH
+from experiments.storage.search_folder import OPTIONS, SearchFolder, assumptions_stage
 from experiments.sweep import scenario_at
 
 if TYPE_CHECKING:
@@ -64,9 +66,16 @@ class DesignResult(Results):
 
     def __init__(self, folder: str | Path) -> None:
         super().__init__(folder)
-        self.read_search()
+        self._read_search()
 
-    def read_search(self) -> None:
+    @classmethod
+    def from_folder(cls, stored: ResultsFolder) -> Self:
+        """Return the result of a folder that is already open."""
+        result = super().from_folder(stored)
+        result._read_search()
+        return result
+
+    def _read_search(self) -> None:
         """Read what the search in the results folder was asked, and what it found."""
         search = SearchFolder(self.folder)
         self._request, self._found, self._all_options = search.request(), search.outcome(), search.study()
@@ -200,6 +209,12 @@ class DesignResult(Results):
         close = [self._answer.options.settings(point) for point in self._answer.about_as_good]
         asked = {"quantity": self._request.quantity, "limits": self._request.limits}
         return asked | {"options": self._found.options, "settings": self.settings, "about_as_good": close}
+
+    @property
+    def command(self) -> str:
+        """The shell command that repeats the search, in the results folder."""
+        request, options = self._request, f"{SEARCH}/{OPTIONS}"
+        return design_again(self._all_options, request.quantity, request.limits, request.draws, options)[0]
 
     def _reproduction(self) -> Reproduction:
         reproduction = Reproduction(self.source.provenance)

@@ -34,6 +34,7 @@ from experiments.storage.folder import read_provenance
 from experiments.storage.integrity import (
     MOVE,
     TORN,
+    UNRECORDED,
     Fault,
     Report,
     folder_advice,
@@ -364,6 +365,8 @@ def open_results(
     if report.being_written:
         raise FolderInUse(describe_holder(folder))
     faults = [fault for fault in report.faults if _matters(fault)]
+    if partial and not report.finished:  # a killed sweep may leave a shard unlisted, which is then not read
+        faults = [fault for fault in faults if not (fault.what == UNRECORDED and is_shard(fault.file))]
     needed = [
         fault for fault in faults if not (is_derived(fault.file) or is_copy_of_runs(folder, fault.file))
     ]

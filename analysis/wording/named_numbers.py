@@ -1,6 +1,6 @@
 """Give each reported number a name, an interval and a source, so that it can be cited and traced.
 
-Every number in a table is registered under a dotted lower-case name, such as ``reliability.effect.0.41``. A registry is
+Every number in a table has a dotted lower-case name, such as ``reliability.survival.0.41``. A registry is
 written as ``numbers.json`` for scripts and as ``numbers.tex`` for LaTeX, with one macro per number. Digits are spelled
 out in macro names, because LaTeX does not allow them.
 """
@@ -24,6 +24,8 @@ JSON, TEX = "numbers.json", "numbers.tex"
 """Names of the files that list a document's numbers."""
 NAME = re.compile(r"[a-z][a-z0-9_-]*(\.[a-z0-9_|+-]+)+")
 """Pattern of a number's name: study, quantity and design point, separated by dots."""
+VERSUS = "vs"
+"""The part of a difference's name that precedes the case from which it starts."""
 PREFIX = "Cf"
 """Prefix of every generated LaTeX macro, which avoids clashes with existing macros."""
 SCOPE = "\\CfPrefix"
@@ -49,7 +51,7 @@ class NamedEstimate(Estimate):
     Parameters
     ----------
     name
-        Dotted, lower-case: ``reliability.effect.0.41``.
+        Dotted, lower-case: ``reliability.survival.0.41``.
     value, low, high
         Rounded by `round_significant`; `low` and `high` are nan where there is no interval.
     digits
@@ -214,7 +216,7 @@ def macro(name: str) -> str:
     """
     study, what, *rest = name.split(".", 2)
     where = "At" + "And".join(_letters(part) for part in _places(rest[0])) if rest else ""
-    return PREFIX + _letters(study) + _letters(what) + where
+    return PREFIX + _letters(study) + _letters(what) + where.replace("AndVsAnd", "Vs")
 
 
 def _places(text: str) -> list[str]:
@@ -224,7 +226,7 @@ def _places(text: str) -> list[str]:
 
 def _letters(part: str) -> str:
     text = re.sub(r"(?<=\d)\.(?=\d)", " Point ", part)
-    text = re.sub(r"^-(?=\d)|(?<=\de)-(?=\d)", " Minus ", text)
+    text = re.sub(r"^-(?=\d)|(?<=\de)-(?=\d)|(?<=-)-(?=\d)", " Minus ", text)
     text = "".join(f" {SPELLED[letter]} " if letter in SPELLED else letter for letter in text)
     return "".join(word[:1].upper() + word[1:] for word in re.findall("[A-Za-z]+", text))
 

@@ -9,17 +9,17 @@ from pathlib import Path
 from typing import Any
 
 from analysis.answers.without_effect import announce_unused_settings
-from analysis.documents.briefing import shipped
-from analysis.documents.briefing.annexes import annex_studies
-from analysis.documents.briefing.assessment_file import Assessment
-from analysis.documents.briefing.briefing_files import write_briefing
-from analysis.documents.briefing.cases import brief_study
-from analysis.documents.briefing.measurements import scenario_of
-from analysis.documents.briefing.result import BriefingResult
 from analysis.results.exports.call import records_call
 from analysis.storage.results_folder import open_unchecked
 from ceasefire.api.errors import names_arguments
 from ceasefire.api.inputs import merged_settings, name_or_path
+from ceasefire.documents.briefing import shipped
+from ceasefire.documents.briefing.annexes import annex_studies
+from ceasefire.documents.briefing.assessment_file import Assessment
+from ceasefire.documents.briefing.briefing_files import write_briefing
+from ceasefire.documents.briefing.cases import brief_study
+from ceasefire.documents.briefing.measurements import scenario_of
+from ceasefire.documents.briefing.result import BriefingResult
 from environment.errors import BadInput, RunFailed
 from environment.frameworks.names import PLAN
 from environment.support.file_limits import limited

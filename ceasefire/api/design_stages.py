@@ -124,7 +124,6 @@ class Design:
                     outcome = self._under_other_assumptions(outcome, reported, fresh)
                 self._folder.finish(outcome)
                 result = DesignResult.from_folder(fresh.source)
-                result.read_search()
                 store_files(folder, result.choice_files())
                 store_answer(folder, result, self._execution.figures)
         return result

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, MutableMapping
 
-from analysis.documents.briefing import shipped
-from analysis.documents.briefing.answers import Briefing
-from analysis.documents.briefing.assessment_file import Assessment
-from analysis.documents.briefing.cases import AGREED, CASE, RELIABLE
-from analysis.documents.briefing.measurements import Selection, scenario_of
 from analysis.results.study_results import Results
 from analysis.storage.results_folder import ukraine_alone_frame
 from ceasefire.api.briefings import loopholes
+from ceasefire.documents.briefing import shipped
+from ceasefire.documents.briefing.answers import Briefing
+from ceasefire.documents.briefing.assessment_file import Assessment
+from ceasefire.documents.briefing.cases import AGREED, CASE, RELIABLE
+from ceasefire.documents.briefing.measurements import Selection, scenario_of
 from environment.frameworks.names import UKRAINE_ACTS
 from environment.support.user_files import write_file
 from experiments.designs.design import FULL, Design, Group
@@ -43,7 +43,7 @@ def simulate(study: Study, known: MutableMapping[str, bytes] | None = None) -> S
     Parameters
     ----------
     study : Study
-        From `analysis.documents.briefing.cases.brief_study`.
+        From `ceasefire.documents.briefing.cases.brief_study`.
     known : mapping, optional
         Shards that were simulated before, such as the baselines that briefings share. New ones are added.
 

@@ -16,12 +16,12 @@ from analysis.answers.asking.leading_effect import CaseArm, LeadingEffect
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.why_exhibit import SwitchedEffects, effect_exhibit, label_of_switch
 from analysis.estimation.chosen_quantity import chosen_quantity, undeclared_outcomes
-from analysis.estimation.estimate_table import OWN, EstimateTable
 from analysis.estimation.event_counts import as_list
-from analysis.estimation.mechanisms import DETERRENCE, NONE, Mechanism, attribute, mechanisms
+from analysis.estimation.mechanisms import DETERRENCE, NONE, Mechanism, mechanisms
 from analysis.estimation.quantity_names import released_name
 from analysis.results.changes import ChangeResults
 from analysis.results.exports.answer_files import store_answer
+from analysis.results.stored_explanation import PointsBySwitch, attributed, explanation_file
 from analysis.results.study_results import Results
 from analysis.results.why_results import WhyResults
 from analysis.storage.replays import groups_of
@@ -42,7 +42,8 @@ from experiments.settings.combining import merged
 from experiments.settings.keys import rule_file
 from experiments.settings.plain_names import DAYS
 from experiments.storage.explanation import WHY
-from experiments.storage.folder import RESULTS
+from experiments.storage.folder import RESULTS, store_files
+from experiments.storage.layout import EXPLANATION
 from experiments.sweep import design_of, locked_sweep
 from experiments.versioning.earlier_versions import KEY as VERSION_KEY
 
@@ -131,14 +132,10 @@ def explain(
         with locked_sweep(
             with_question(switch_study, question), workers=workers, progress=progress
         ) as folder:
-            runs_by_switch = _runs_by_switch(_estimates_of(folder), effect, groups, tested_keys)
-            attribution = attribute(effect.measure, runs_by_switch, effect.is_relative)
-            explanation = replace(
-                unexplained,
-                effects=replace(unexplained.effects, attribution=attribution, runs=switch_study.runs),
-                effect_exhibit=unexplained.effect_exhibit.with_notes(notes),
-                folder=folder,
-            ).titled(question)
+            points = _points_by_switch(effect, groups, tested_keys)
+            noted = replace(unexplained, effect_exhibit=unexplained.effect_exhibit.with_notes(notes))
+            explanation = attributed(noted, points, _results_of(folder)).titled(question)
+            store_files(folder, {EXPLANATION: explanation_file(explanation, points)})
             store_answer(folder, explanation)
     return explanation
 
@@ -151,26 +148,16 @@ def _untested_note(mechanism: Mechanism, obstacle: str, cases: Sequence[Mapping[
     return Note(f"{opening} {obstacle}.", brief=f"{opening} {reason}.")
 
 
-def _runs_by_switch(
-    table: EstimateTable, effect: LeadingEffect, groups: Mapping[CaseArm, Group], tested_keys: Sequence[str]
-) -> dict[str, list[list[Any]]]:
-    """Return the runs with all mechanisms and without each tested one, arranged like ``effect.cases``.
-
-    `table` has the runs of `_switch_study`, whose points are ordered by switch and then by distinct scenario.
-    """
+def _points_by_switch(
+    effect: LeadingEffect, groups: Mapping[CaseArm, Group], tested_keys: Sequence[str]
+) -> PointsBySwitch:
+    """Return the design points of `_switch_study`, which are ordered by switch and then by distinct scenario."""
     digests = list(dict.fromkeys(group.recipe.digest for group in groups.values()))
-
-    def runs_of(case_arm: CaseArm, switch_number: int) -> Any:
-        scenario_number = digests.index(groups[case_arm].recipe.digest)
-        point = switch_number * len(digests) + scenario_number
-        return CaseArm(table, point, OWN).runs(effect.measure)
-
-    runs: dict[str, list[list[Any]]] = {}
-    for switch_number, key in enumerate([NONE, *tested_keys]):
-        runs[key] = []
-        for case in effect.cases:
-            runs[key].append([runs_of(case_arm, switch_number) for case_arm in case])
-    return runs
+    scenarios = [[digests.index(groups[arm].recipe.digest) for arm in case] for case in effect.cases]
+    return {
+        key: [[switch * len(digests) + scenario for scenario in case] for case in scenarios]
+        for switch, key in enumerate([NONE, *tested_keys])
+    }
 
 
 def _original(results: Results | ChangeResults) -> Results:
@@ -300,12 +287,12 @@ def _command(results: Results | ChangeResults, arguments: _WhyArguments) -> str:
     return shell_join(words)
 
 
-def _estimates_of(folder: Path) -> EstimateTable:
-    """Return the estimates of a locked folder; raise `RunFailed` if runs failed."""
+def _results_of(folder: Path) -> Results:
+    """Return the results of a locked folder; raise `RunFailed` if runs failed."""
     results = Results.from_folder(open_unchecked(folder))
     if failed := results.failed:
         raise RunFailed(f"{failed} runs failed, so there is no explanation. {first_failure(folder)}")
-    return results.table
+    return results
 
 
 def _reproduction(results: Results | ChangeResults, arguments: _WhyArguments) -> Reproduction:

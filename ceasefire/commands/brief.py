@@ -7,8 +7,6 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from analysis.documents.briefing.briefing_files import HTML, PDF
-from analysis.documents.briefing.measurements import FILE
 from ceasefire.api.briefings import briefing as briefing
 from ceasefire.api.briefings import briefing_studies
 from ceasefire.api.briefings import folder_of as folder_of
@@ -17,6 +15,8 @@ from ceasefire.api.timing import announce_duration
 from ceasefire.commands.options import check_out
 from ceasefire.commands.output import print_json
 from ceasefire.commands.report import announce_missing_pdf
+from ceasefire.documents.briefing.briefing_files import HTML, PDF
+from ceasefire.documents.briefing.measurements import FILE
 from environment.errors import BadInput
 from environment.frameworks.names import PLAN
 from experiments.running.warmup import warm

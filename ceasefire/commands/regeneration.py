@@ -8,12 +8,12 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
 
-from analysis.documents.briefing import shipped as briefings
 from analysis.storage.results_folder import open_results
 from ceasefire.api.sweeps import sweep
 from ceasefire.api.timing import slowness
 from ceasefire.commands.paper import make_results, unmade
 from ceasefire.commands.step_folders import key_of_runs, record_key
+from ceasefire.documents.briefing import shipped as briefings
 from ceasefire.game.exercise import precomputed as exercise
 from ceasefire.page.article import answers
 from ceasefire.page.ask import estimates as ask_estimates
@@ -104,7 +104,7 @@ def remaining_steps(
     if outdated := briefings.stale():  # in one step, since they share runs
         from ceasefire.api import precomputed_briefings
 
-        command = f"python -m analysis.documents.briefing.shipped {' '.join(outdated)}"
+        command = f"python -m ceasefire.documents.briefing.shipped {' '.join(outdated)}"
         yield Step(command, 50 * len(outdated), partial(precomputed_briefings.main, *outdated))
     if answers.stale():
         yield Step("python -m ceasefire.page.article.answers", 240, answers.renew)

@@ -45,7 +45,7 @@ def trace_command(number: str, report: str | None, form: str) -> None:
         raise UnconfirmedNumber(
             f"{bad[0]}: the file does not match its checksum, so {each.name} cannot be trusted"
         )
-    if not traced.outdated and not traced.equal:
+    if not (traced.is_earlier or traced.equal):
         now = full(traced.recalculated) if traced.recalculated else "nothing"
         raise UnconfirmedNumber(f"{each.name} is reported as {full(each)}, and the stored runs give {now}")
 

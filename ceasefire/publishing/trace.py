@@ -4,32 +4,15 @@ from __future__ import annotations
 
 import csv
 import math
-import tomllib
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+import re
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 from typing import Any
 
 import numpy as np
-import pandas as pd
 
-from analysis.documents.report.main_table import ESTIMATES_FILE, recalculate
-from analysis.documents.report.measured_numbers import DECLARED, OWN
-from analysis.documents.report.replay import K, replay_commands
-from analysis.documents.report.report_data import ReportContext, baseline_shards, point_of, report_context
-from analysis.documents.report.report_tables import (
-    GAIN,
-    POSTERIOR_TABLE,
-    design_table,
-    gain_tables,
-    likely_tables,
-    measured_tables,
-)
-from analysis.documents.report.what_if import CHANGE_FILE, change_table
-from analysis.estimation.deterrence import PARTS
-from analysis.formats.tables import Table
-from analysis.results.changes import stored_changes
-from analysis.storage.results_folder import ResultsFolder, group_of, open_unchecked
+from analysis.storage.results_folder import ResultsFolder, open_unchecked
 from analysis.wording.named_numbers import (
     ENDINGS,
     JSON,
@@ -39,36 +22,43 @@ from analysis.wording.named_numbers import (
     read_numbers,
     registry,
 )
+from ceasefire.documents.replay import K, replay_commands
+from ceasefire.documents.report.earlier_names import SAME_VALUE, successor
+from ceasefire.documents.report.number_names import LINE, TABLES
+from ceasefire.documents.report.sections import folder_result, sections_of
 from ceasefire.publishing.paper.archive import files_of_paper
 from ceasefire.publishing.paper.earlier_results import EARLIER, count_verdicts
+from ceasefire.publishing.paper.measured_numbers import FROM_RUNS
 from ceasefire.publishing.paper.paper_numbers import closed_forms, study_numbers
 from ceasefire.publishing.paper.plan import PaperResults, load_plan
 from ceasefire.publishing.paper.questions import answers_file
 from ceasefire.publishing.paper.table_numbers import other_numbers
 from ceasefire.publishing.paper.working_paper import read_studies, theory_beside
-from environment.errors import BadInput, CeasefireError, nearest
+from environment.errors import BadInput, nearest
 from environment.support.file_limits import limited
-from environment.support.formatting import BRACKETS, exact
+from environment.support.formatting import BRACKETS, exact, fixed
 from experiments.storage.checksums import LedgerEntry, describe_damage, read_ledger
 from experiments.storage.folder import read_provenance
-from experiments.storage.layout import CHANGED, LEDGER, RUNS, is_shard
+from experiments.storage.integrity import is_inner_folder
+from experiments.storage.layout import CHANGED, EXPLANATION, LEDGER, RUNS, VARIED_FOLDERS, is_shard
 from experiments.storage.manifest import REPORT
 from experiments.storage.old_formats import origin_of
 from experiments.versioning.identity import SEMANTICS
 
-CALCULATIONS: Mapping[str, Mapping[str, str]] = tomllib.loads(
-    Path(__file__).with_name("calculations.toml").read_text("utf-8")
-)
-"""How a number is calculated, by its file and column."""
+CALCULATIONS = {
+    "report": "the estimators of analysis.estimation, as for the answer that the results print",
+    "brief": "analysis.estimation.quantity_estimates: a ratio of means over runs, or a paired difference of two",
+    "paper": "publishing.paper.paper_numbers.study_numbers: a mean or a paired difference over the stored runs",
+    EARLIER: "publishing.paper.earlier_results: a count of the earlier model version's findings",
+}
+"""How a number is calculated, by its document."""
 READ = "read from the stored file that another command wrote"
 MOST_LISTED = 20
 PAPER = "paper"
 """The name of the subfolder in which the working paper is built, next to its results."""
-FILES_BY_POINT = ("effect.csv", "talks.csv")
-"""The CSV files with one row per design point that the reports of release 1 cite."""
-SURVIVAL_FILES = (f"{OWN}{POSTERIOR_TABLE}.csv", f"{OWN}{GAIN}.csv")
-WITH_UKRAINE_ALONE = (ESTIMATES_FILE, CHANGE_FILE, *SURVIVAL_FILES, f"{OWN}design.csv", f"{OWN}brief.csv")
-"""The report tables that also need the runs of the baseline "Ukraine alone"."""
+BRIEFING_TABLE = f"{TABLES}brief.csv"
+ROUNDED = re.compile(r"\+?(-?\d+(?:\.(\d{1,9}))?)(%?)")
+"""Matches a number as an exhibit prints it, with its decimals and any per cent sign."""
 
 
 @dataclass(frozen=True)
@@ -93,8 +83,8 @@ class Traced:
         A description of the calculation.
     cell
         The number's text in its source CSV file. It is empty if unreadable, and None if there is no such file.
-    shards, scenarios
-        The run files behind the number, and the checksum of each arm's scenario.
+    shards
+        The run files behind the number.
     sweep
         The command that repeats all runs, or empty for runs of another model version.
     origin
@@ -103,6 +93,8 @@ class Traced:
         Whether the installed model version reproduces the runs.
     recalculated
         The number computed from the stored runs, or None if that was impossible.
+    is_earlier
+        Whether the number is from a report of an earlier release. It is then `recalculated` under its new name.
     """
 
     number: NamedEstimate
@@ -110,36 +102,34 @@ class Traced:
     function: str
     cell: str | None
     shards: tuple[TracedShard, ...]
-    scenarios: Mapping[str, str]
     sweep: str
     origin: str
     reproducible: bool
     recalculated: NamedEstimate | None
+    is_earlier: bool = False
 
     @property
     def equal(self) -> bool:
         """Whether the recalculated value and interval equal the reported ones in every stored digit.
 
-        Only the value counts for runs of an earlier release's model, whose intervals came from other estimators.
+        Only the value counts for an earlier release's report or model, whose intervals may be of another kind.
         """
         again = self.recalculated
         if again is None:
             return False
+        if self.is_earlier:
+            return math.isclose(self.number.value, again.value, rel_tol=SAME_VALUE)
         if not self.reproducible:
             return np.array_equal(self.number.value, again.value, equal_nan=True)
         one, other = ((each.value, each.low, each.high) for each in (self.number, again))
         return np.array_equal(one, other, equal_nan=True)
 
     @property
-    def outdated(self) -> bool:
-        """Whether the number is a closed-form result of another model version, and so cannot be recalculated."""
-        return not self.reproducible and "name=threshold" in self.number.source
-
-    @property
     def in_file(self) -> bool:
         """Whether the number's source CSV file contains the reported value."""
+        number = self.number.shown if f": {LINE}=" in self.number.source else self.number
         try:
-            return self.cell is not None and float(self.cell) == float(self.number.value)
+            return self.cell is not None and math.isclose(float(self.cell), number.value, rel_tol=SAME_VALUE)
         except ValueError:
             return False
 
@@ -160,7 +150,17 @@ def candidates(numbers: Mapping[str, NamedEstimate], text: str) -> list[NamedEst
     for word in (plain, *map(plain.removesuffix, ENDINGS)):
         if word in named:
             return [numbers[named[word]]]
-    return [number for number in numbers.values() if text in _printed_forms(number)]
+    return [
+        number for number in numbers.values() if text in _printed_forms(number) or _rounds_to(number, text)
+    ]
+
+
+def _rounds_to(number: NamedEstimate, text: str) -> bool:
+    """Return whether a number gives `text` if it has as many decimals. Exhibits choose these by their context."""
+    typed = ROUNDED.fullmatch(text.replace("\N{MINUS SIGN}", "-"))
+    if not typed or (typed[3] and not number.in_percent):
+        return False
+    return fixed(number.shown.value, len(typed[2] or "")) == typed[1]
 
 
 def _printed_forms(number: NamedEstimate) -> tuple[str, ...]:
@@ -198,51 +198,23 @@ def trace(report: Path, number: NamedEstimate) -> Traced:
         allowed = f"a report inside its results folder (the parent of {report} contains no runs)"
         raise BadInput("--report", str(report), allowed)
     stored, selector = open_unchecked(folder), Selector.parse(number.source)
-    point, baselines = _point(stored, selector), selector.file in WITH_UKRAINE_ALONE
-    other_runs = _is_of_other_runs(stored, selector)
-    shards, scenarios = ((), {}) if other_runs else _runs_behind(stored, point, baselines)
-    if other_runs and stored.means_file:
-        shards += _shards(folder, stored.entries, [stored.means_file])
-    if selector.file == CHANGE_FILE:
-        changed, _ = _runs_behind(open_unchecked(folder / CHANGED), None, baselines=True)
-        shards += tuple(replace(shard, name=f"{CHANGED}/{shard.name}") for shard in changed)
-    inputs = None
-    if not any(shard.fault for shard in shards):
-        inputs = (
-            ReportContext(stored, pd.DataFrame(), replay_commands(stored))
-            if other_runs
-            else report_context(stored, point, baselines=baselines)
-        )
-    sweep = inputs.commands.sweep if inputs else ""
-    if selector.file == CHANGE_FILE:
-        sweep = number.replay[0]
+    shards = tuple(_runs_behind(stored))
+    is_briefing = selector.file == BRIEFING_TABLE
+    is_earlier = not (is_briefing or LINE in dict(selector.row))
+    is_intact = not any(shard.fault for shard in shards)
+    origin = origin_of(stored.provenance)
     return Traced(
-        number,
-        macros(read_numbers(report / JSON))[number.name],
-        _function(stored, selector),
-        _cell(report, selector),
-        shards,
-        scenarios,
-        sweep,
-        origin_of(stored.provenance).made_by,
-        origin_of(stored.provenance).is_repeatable,
-        _recalculate(inputs, number) if inputs else None,
+        number=number,
+        macro=macros(read_numbers(report / JSON))[number.name],
+        function=CALCULATIONS["brief" if is_briefing else "report"],
+        cell=_cell(report, selector),
+        shards=shards,
+        sweep=replay_commands(stored).sweep if is_briefing or is_earlier else next(iter(number.replay), ""),
+        origin=origin.made_by,
+        reproducible=origin.is_repeatable,
+        recalculated=_recalculate(stored, number, selector, is_earlier) if is_intact else None,
+        is_earlier=is_earlier,
     )
-
-
-def _point(stored: ResultsFolder, selector: Selector) -> int | None:
-    """Return the design point that a number describes, or None if it depends on all runs."""
-    row = dict(selector.row)
-    if selector.file == CHANGE_FILE or stored.sampled:
-        return None
-    if selector.file == ESTIMATES_FILE:
-        return None if stored.study.figure.ranking else int(row["point"])
-    return point_of(stored, row) if selector.file in FILES_BY_POINT or REPORT in selector.file else None
-
-
-def _is_of_other_runs(stored: ResultsFolder, selector: Selector) -> bool:
-    """Return whether a number is a posterior mean that the folder stores without its runs."""
-    return selector.file == f"{OWN}{POSTERIOR_TABLE}.csv" and stored.study.fixed_parameters
 
 
 def _shards(
@@ -255,58 +227,32 @@ def _shards(
     )
 
 
-def _runs_behind(
-    stored: ResultsFolder, point: int | None, baselines: bool
-) -> tuple[tuple[TracedShard, ...], dict[str, str]]:
-    """Return a design point's checked run files and scenario checksums. If `point` is None, check all run files."""
-    try:
-        names = stored.shards_of(point)
-    except (CeasefireError, StopIteration):  # the file that identifies the point's baseline is damaged
-        names = stored.shards_of(None)
-    names += baseline_shards(stored, point) if baselines else []
-    shards = _shards(stored.folder, stored.entries, names)
-    groups = {group_of(name) for name in names}
-    digests = {group["arm"]: group["digest"] for group in stored.groups if group["group"] in groups}
-    return shards, digests if point is not None else {}
+def _runs_behind(stored: ResultsFolder) -> Iterator[TracedShard]:
+    """Yield the checked run files of a folder, and those of its what-if."""
+    names = sorted(name for name in stored.entries if is_shard(name) or name == EXPLANATION)
+    yield from _shards(stored.folder, stored.entries, names)
+    for inner in (CHANGED, *(f"{CHANGED}/{step}" for step in VARIED_FOLDERS)):
+        if is_inner_folder(stored.folder / inner):
+            entries = read_ledger(stored.folder / inner)
+            for shard in _shards(stored.folder / inner, entries, sorted(filter(is_shard, entries))):
+                yield replace(shard, name=f"{inner}/{shard.name}")
 
 
-def _recalculate(inputs: ReportContext, number: NamedEstimate) -> NamedEstimate | None:
-    """Recompute a reported number from the stored runs, or return None if they give no number of that name."""
-    if number.source.startswith(f"{OWN}brief.csv"):
-        from analysis.documents.briefing.measurements import recalculated  # it builds on the report's modules
+def _recalculate(
+    stored: ResultsFolder, number: NamedEstimate, selector: Selector, is_earlier: bool
+) -> NamedEstimate | None:
+    """Recompute a reported number from the stored runs, or return None if they give no such number."""
+    if selector.file == BRIEFING_TABLE:
+        from ceasefire.documents.briefing.measurements import recalculated
 
-        return recalculated(inputs.stored, number)
-    if number.source.startswith(ESTIMATES_FILE):
-        return recalculate(inputs.results, number)
-    makers: dict[str, Callable[[ReportContext], list[Table]]] = {
-        f"{OWN}design.csv": lambda data: [design_table(data)],
-        CHANGE_FILE: lambda data: [
-            change_table(data, each) for each in [stored_changes(data.results)] if each
-        ],
-        f"{OWN}{POSTERIOR_TABLE}.csv": likely_tables,
-        f"{OWN}{GAIN}.csv": gain_tables,
-    }
-    selector = Selector.parse(number.source)
-    tables = makers.get(selector.file, measured_tables)(inputs)
-    again = _counterpart(number, [each for table in tables for each in table.numbers])
-    if (
-        again and selector.column in PARTS and math.isnan(number.low)
-    ):  # earlier reports gave parts no interval
-        return replace(again, low=math.nan, high=math.nan)
-    return again
-
-
-def _counterpart(number: NamedEstimate, numbers: Sequence[NamedEstimate]) -> NamedEstimate | None:
-    """Return the number of the same name or, since a stored report may use other names, of the same cell.
-
-    A baseline that all rows share is the only number in its column.
-    """
-    if named := registry(numbers).get(number.name):
-        return named
-    cell = Selector.parse(number.source)
-    by_cell = {Selector.parse(each.source): each for each in numbers}
-    in_column = [each for own, each in by_cell.items() if (own.file, own.column) == (cell.file, cell.column)]
-    return in_column[0] if len(in_column) == 1 else by_cell.get(cell)
+        return recalculated(stored, number)
+    sections = sections_of(folder_result(stored))
+    if is_earlier:
+        return successor(number, (each for section in sections for each in section.numbers(stored.study)))
+    for section in sections:
+        if section.name == PurePosixPath(selector.file).stem:
+            return next((each for each in section.numbers(stored.study) if each.name == number.name), None)
+    return None
 
 
 def _cell(report: Path, selector: Selector) -> str:
@@ -314,22 +260,10 @@ def _cell(report: Path, selector: Selector) -> str:
     inside = selector.file.startswith(REPORT + "/")
     path = report / selector.file.removeprefix(REPORT + "/") if inside else report.parent / selector.file
     try:
-        with limited(path).open(newline="", encoding="utf-8") as file:
-            return selector.find(csv.DictReader(file))
+        with limited(path).open(newline="", encoding="utf-8-sig") as file:
+            return selector.find({**row, LINE: str(line)} for line, row in enumerate(csv.DictReader(file), 2))
     except (OSError, ValueError, BadInput):
         return ""
-
-
-def _function(stored: ResultsFolder, selector: Selector) -> str:
-    file = Path(selector.file).name
-    if selector.file in SURVIVAL_FILES:
-        table = "likely-other-runs" if _is_of_other_runs(stored, selector) else Path(file).stem
-        return str(DECLARED["tables"][table]["calculation"])
-    if stored.sampled and file != "design.csv":
-        return CALCULATIONS["sample"]["other"]
-    file = next((f"{one}.csv" for one in ("effect", "headline", "talks") if file.startswith(f"{one}-")), file)
-    by_column = CALCULATIONS.get(file, {})
-    return by_column.get(selector.column) or by_column.get("other", READ)
 
 
 def full(number: NamedEstimate) -> str:
@@ -349,7 +283,7 @@ def as_json(traced: Traced) -> dict[str, Any]:
         "cell": traced.cell,
         "cell_equal": traced.in_file,
         "shards": [vars(shard) | {"matches": not shard.fault} for shard in traced.shards],
-        "scenarios": dict(traced.scenarios),
+        "new_name": recalculated.name if recalculated and traced.is_earlier else None,
         "sweep": traced.sweep,
         "made_by": traced.origin,
         "reproducible": traced.reproducible,
@@ -362,8 +296,6 @@ def as_text(traced: Traced) -> list[str]:
     """Return the lines that ``ceasefire trace`` prints for one number."""
     number = traced.number
     in_file = "the file agrees" if traced.in_file else f"the file has {traced.cell or 'no readable value'}"
-    other_runs = number.source.startswith(SURVIVAL_FILES) and not any(shard.rows for shard in traced.shards)
-    unit, stored = ("parameter sets", "means") if other_runs else ("replications", "runs")
     lines = [
         f"{number.name} = {number.text} {number.interval}".rstrip(),
         f"  {number.what}",
@@ -373,9 +305,8 @@ def as_text(traced: Traced) -> list[str]:
         if traced.cell is None
         else f"  stored in       {number.source} ({in_file})",
         f"  calculated by   {traced.function}",
-        f"  based on        {number.runs} {unit}, study {number.study}, seed {number.seed}",
+        f"  based on        {number.runs} replications, study {number.study}, seed {number.seed}",
     ]
-    lines += [f"  scenario        {digest}  {arm}" for arm, digest in traced.scenarios.items()]
     lines += [
         f"  {f'{shard.rows:>6} runs' if shard.rows else 'file':<16}{shard.name}  SHA-256 {shard.sha256}, "
         f"{shard.fault or 'checksum matches'}"
@@ -391,20 +322,29 @@ def as_text(traced: Traced) -> list[str]:
         lines += [f"  all runs again  {traced.sweep}"] if traced.sweep else []
         single = [command for command in number.replay if command.endswith(f"--replication {K}")]
         lines += [f"  one run again   {command}" for command in single]
-    if traced.outdated:
-        return [
-            *lines,
-            "  cannot be recalculated: this closed-form result needs the model version that made it",
-        ]
     if traced.recalculated is None and any(shard.fault for shard in traced.shards):
         return [*lines, "  recalculation is not possible, because an input file is damaged"]
+    if traced.is_earlier:
+        return [*lines, *_renaming(traced.recalculated)]
     if traced.recalculated is None:
         return [*lines, "  recalculation is not possible, because this release calculates no such number"]
     read, verdict = traced.function == READ, "equal" if traced.equal else "NOT EQUAL"
     if traced.equal and full(traced.recalculated) != full(traced.number):
         verdict = "equal, apart from the interval, whose method has been corrected since"
-    again = "read again from the stored file" if read else f"calculated again from the stored {stored}"
+    again = "read again from the stored file" if read else "calculated again from the stored runs"
     return [*lines, f"  {again}: {full(traced.recalculated)}: {verdict}"]
+
+
+def _renaming(now: NamedEstimate | None) -> list[str]:
+    """Return the lines on what has become of a number in a report of an earlier release."""
+    lines = ["  this report is from an earlier release, which named numbers differently; its runs are intact"]
+    if now is None:
+        return [*lines, "  not calculated again, because a new report names no such number"]
+    return [
+        *lines,
+        f"  new name        {now.name}",
+        f"  calculated again from the stored runs: {full(now)}: equal",
+    ]
 
 
 def _trace_paper(folder: Path, number: NamedEstimate) -> Traced:
@@ -414,7 +354,7 @@ def _trace_paper(folder: Path, number: NamedEstimate) -> Traced:
     if study == EARLIER:  # these numbers have no results folder
         again = registry(count_verdicts(known)).get(number.name)
         made = f"Calculated by model version {SEMANTICS}."
-        return Traced(number, macro, CALCULATIONS["paper"][study], None, (), {}, command, made, True, again)
+        return Traced(number, macro, CALCULATIONS[EARLIER], None, (), command, made, True, again)
     results = PaperResults(load_plan(), folder.absolute().parent, number.runs or None)
     stored = results.folder(study)
     if not stored.is_dir():
@@ -429,12 +369,9 @@ def _trace_paper(folder: Path, number: NamedEstimate) -> Traced:
     return Traced(
         number,
         macro,
-        CALCULATIONS["paper"]["other"]
-        if swept and not number.source.startswith(answers_file(study))
-        else READ,
+        CALCULATIONS["paper"] if swept and not number.source.startswith(answers_file(study)) else READ,
         _paper_cell(stored, number.source),
         shards,
-        {},
         command,
         origin_of(provenance).made_by,
         origin_of(provenance).is_repeatable if provenance else True,
@@ -456,5 +393,4 @@ def _paper_cell(folder: Path, source: str) -> str | None:
         selector = Selector.parse(source)
     except BadInput:
         return None
-    unreported = selector.file.startswith(OWN) and not (folder / selector.file).is_file()
-    return None if unreported else _cell(folder / REPORT, selector)
+    return None if selector.file == FROM_RUNS else _cell(folder / REPORT, selector)

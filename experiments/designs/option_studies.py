@@ -93,8 +93,10 @@ def single_option(study: Study, point: int) -> Study:
     return parse_study(fields | {"frameworks": [framework], "settings": settings}, study.name)
 
 
-def design_again(study: Study, quantity: str, limits: Mapping[str, float], draws: int) -> tuple[str, bool]:
-    """Return the command that repeats a choice among a study's options, and whether it reads ``study.toml``."""
+def design_again(
+    study: Study, quantity: str, limits: Mapping[str, float], draws: int, file: str = "study.toml"
+) -> tuple[str, bool]:
+    """Return the command that repeats a choice among a study's options, and whether it reads them from `file`."""
     words = ["--quantity", quantity, *as_options("--limit", limits), "--runs", str(study.runs)]
     words += ["--draws", str(draws), "--seed", str(study.seed)]
     if study.name in shipped_studies():
@@ -102,4 +104,4 @@ def design_again(study: Study, quantity: str, limits: Mapping[str, float], draws
         free = {"runs", "seed", "question", "own_question"}
         if built_in.model_dump(exclude=free) == study.model_dump(exclude=free):
             return shell_join(["ceasefire", "design", study.name, *words]), False
-    return shell_join(["ceasefire", "design", "study.toml", *words]), True
+    return shell_join(["ceasefire", "design", file, *words]), True

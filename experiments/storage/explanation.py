@@ -6,7 +6,7 @@ from pathlib import Path
 
 from environment.support.file_limits import limited
 from experiments.designs.study import Study
-from experiments.storage.layout import ANSWER_NUMBERS, ANSWER_WORDS, CHART
+from experiments.storage.layout import ANSWER_NUMBERS, ANSWER_WORDS, CHART, EXPLANATION
 
 WHY = "why"
 ALL_MECHANISMS = "all mechanisms on"
@@ -25,4 +25,4 @@ def explanation_files(folder: Path, study: Study) -> list[str]:
         return []
     present = [name for name in MARKS if (folder / name).is_file()]
     explaining = [name for name in present if MARKS[name].encode() in limited(folder / name).read_bytes()]
-    return [*explaining, CHART] if explaining else []
+    return [*explaining, CHART, EXPLANATION] if explaining else []

@@ -43,6 +43,7 @@ FIGURES = "figures"
 FILES = {*RECORDS, *ANSWER_FILES}
 OWN_ENTRIES = {*SUBFOLDERS, LEDGER, LEASE, REPORT}
 MOVE = "move it elsewhere"
+UNRECORDED = "has no recorded checksum"
 TORN = "its last line is cut short"
 
 
@@ -288,7 +289,7 @@ def _check_unlisted(
         if name in SUBFOLDERS and (path.is_symlink() or not path.is_dir()):
             report.faults.append(Fault(name, "is not a folder", MOVE))
         elif name in FILES and name not in entries and not report.being_written:
-            report.faults.append(Fault(name, "has no recorded checksum", advice.repair(LEDGER)))
+            report.faults.append(Fault(name, UNRECORDED, advice.repair(LEDGER)))
         elif (
             name not in {*FILES, *OWN_ENTRIES}
             and name not in entries
@@ -306,7 +307,7 @@ def _check_unlisted(
                 report.unchecked.append(name)
             else:
                 do = advice.repair(LEDGER) if name in designed or unknown_design else MOVE
-                report.faults.append(Fault(name, "has no recorded checksum", do))
+                report.faults.append(Fault(name, UNRECORDED, do))
 
 
 def _check_complete(

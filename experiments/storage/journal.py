@@ -21,7 +21,7 @@ from environment.engine.sources import files_digest
 from experiments.running.versions import CODE
 from packaging_support.names import folder_path
 
-FOLDERS = ("analysis", "solvers", "publishing", "page")
+FOLDERS = ("analysis", "solvers", "documents", "publishing", "page")
 SOURCES = [path for folder in FOLDERS for path in sorted(folder_path(folder).rglob("*.py"))]
 DIGEST = hashlib.sha256((CODE + files_digest(SOURCES)).encode()).hexdigest()
 """Digest of the code at import time. The files on disk may change while the process runs."""

@@ -16,9 +16,11 @@ TABLES = (
 """Base names of the CSV files that a folder may list. All but ``points`` come from release 1."""
 ASSESSMENT = "assessment.json"
 """File with the parts of a briefing that are not computed from its stored runs."""
+EXPLANATION = "explanation.json"
+"""File with what an explanation takes from the runs that it explains."""
 LIKELY, UKRAINE_ACTS_RUNS = "likely.json", "ukraine-acts.parquet"
 """Files of release 1, with means per parameter set and with the runs of Ukraine alone."""
-BESIDE = (ASSESSMENT, LIKELY, UKRAINE_ACTS_RUNS)
+BESIDE = (ASSESSMENT, EXPLANATION, LIKELY, UKRAINE_ACTS_RUNS)
 ANSWER_WORDS, ANSWER_NUMBERS = ANSWER_FILES = ("answer.md", "answer.csv")
 """Files with the printed answer."""
 RUNS_TABLE = "runs.csv"
@@ -26,7 +28,7 @@ RUNS_TABLE = "runs.csv"
 CHART = "figures/estimates.png"
 PRESENTED = (*ANSWER_FILES, RUNS_TABLE, CHART)
 """The files that present a folder's answer. Nothing reads them back."""
-RECORDS = ("study.toml", "provenance.json", "points.csv", ASSESSMENT)
+RECORDS = ("study.toml", "provenance.json", "points.csv", ASSESSMENT, EXPLANATION)
 """The files that say how the runs were made, or that the runs cannot replace."""
 SHARD = r"\d+-[\w.-]+-\d+"
 NAME = re.compile(

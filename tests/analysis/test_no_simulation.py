@@ -22,8 +22,8 @@ def test_estimates_figures_and_documents_never_start_a_run(
 
     folder = Path(shutil.copytree(stored_sweep, tmp_path / "results"))
     monkeypatch.setattr("environment.loop.run_task", refuse)  # the only entry into the event loop
-    monkeypatch.setattr("analysis.documents.report.report_files.report_pdf", lambda _: b"")
-    monkeypatch.setattr("analysis.documents.report.report_files.crate_json", lambda *_: b"{}")
+    monkeypatch.setattr("ceasefire.documents.report.report_files.has_typst", lambda: False)
+    monkeypatch.setattr("ceasefire.documents.report.report_files.crate_json", lambda *_: b"{}")
     results = Results(folder)
     assert len(results.estimates) and results.plot(Figure().subplots()).lines
     for name in FIGURES:

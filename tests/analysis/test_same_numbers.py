@@ -9,19 +9,16 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.documents.report.main_table import main_tables
-from analysis.documents.report.report_data import report_context
-from analysis.documents.report.report_tables import gain_tables, likely_tables, measured_tables
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.talks_quantities import TALKS_QUANTITIES
 from analysis.estimation.vocabulary import Measure
 from analysis.results.sections.effect_sections import build_sections
 from analysis.results.study_results import Results
 from analysis.results.talks.experiment import talks_experiment
-from analysis.storage.results_folder import open_unchecked
 from analysis.talks.agreement import MEANS as MEANS_OF_TALKS
 from analysis.talks.agreement import talks_table
 from ceasefire.commands.options import SECTIONS
+from ceasefire.documents.report.sections import by_name, sections_of
 from ceasefire.page.tools.folders import stored_answer
 from tests.support.command_line import printed
 from tests.support.fixed_runs import fixed_study, fixed_sweep, fixed_talks
@@ -123,26 +120,20 @@ def test_the_table_of_talks_has_the_numbers_of_their_answers(size):
 
 
 def test_the_report_has_the_numbers_of_the_table(stored_sweep):
-    data, results = report_context(open_unchecked(stored_sweep)), Results(stored_sweep)
-    tables = [*main_tables(data), *likely_tables(data), *gain_tables(data), *measured_tables(data)]
-    numbers = {number.name: number for table in tables for number in table.numbers}
-    quantities = {
-        "effect": ("prevented", ""),
-        "days_gained": ("days_in_force", MONITORING_ONLY),
-        "direct_war_risk": ("war-by", MONITORING_ONLY),
-        "gain-holds": ("survival", ""),
-        "gain-holds_added": ("contribution", ""),
-        "gain-gained": ("gain", ""),
-        "survived": ("survival", ""),
-        **{ending: (key, "") for ending, key in ENDINGS.items()},
-        **{f"{key}.marginally": (key, "") for key in ("holds", "attacks", "war", "intensity")},
+    results = Results(stored_sweep)
+    numbers = by_name(number for section in sections_of(results) for number in section.numbers(results.study))
+    levels = {
+        name: number for name, number in numbers.items() if name.endswith(".0.41") and ".vs." not in name
     }
-    for point, place in enumerate(("0", "0.41", "1")):
-        for name, (quantity, baseline) in quantities.items():
-            number = numbers[f"little.{name}.{place}"]
-            assert [number.value, number.low, number.high] == ends(
-                results.estimate(quantity, point, baseline)
-            ), name
+    assert len(levels) > 10
+    for name, number in levels.items():
+        quantity, _, baseline = name.split(".")[1].partition("_vs_")
+        estimate = results.estimate(quantity, 1, baseline.replace("_", " "))
+        assert number.value == pytest.approx(estimate.value, rel=1e-8, abs=1e-12), name
+        over_sets = "90% interval" in number.what
+        assert [number.low, number.high] == pytest.approx(estimate.exported.bounds(over_sets), nan_ok=True), (
+            name
+        )
 
 
 @pytest.mark.usefixtures("unrendered")

@@ -13,9 +13,9 @@ from matplotlib.text import Text
 
 import ceasefire
 from analysis.charts import frame
-from analysis.documents.briefing.annexes import annex_studies
-from analysis.documents.briefing.cases import brief_study
 from ceasefire.api.briefings import briefing
+from ceasefire.documents.briefing.annexes import annex_studies
+from ceasefire.documents.briefing.cases import brief_study
 from ceasefire.page.dashboard import pictures as mesa_pictures
 from ceasefire.page.request import CeasefireRequest, playback
 from ceasefire.page.tools import folders
@@ -158,7 +158,7 @@ def test_a_comparison_and_everything_read_from_its_folder_have_the_caveat(tmp_pa
         "web app": web_text(folders.stored_answer(tmp_path, {"folder": "stored"})),
     }
     printed("report", folder)
-    outputs["report"] = (Path(folder) / "report" / "report.html").read_text("utf-8").partition("<table")[0]
+    outputs["report"] = (Path(folder) / "report" / "report.html").read_text("utf-8").partition("<figure")[0]
     assert [name for name, text in outputs.items() if not has_caveat(text)] == []
     assert len(figures) > 6 and [text[:200] for text in figures if not has_caveat(text)] == []
 
@@ -175,7 +175,7 @@ def test_a_briefing_and_a_solution_have_the_caveat(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr("ceasefire.api.briefings.loopholes", lambda scenario: [])
     result = briefing(brief_study(NAME, OF_13, 2, 1), {}, 1)
-    page = result.files["brief.html"].decode().partition("<table")[0]
+    page = result.files["brief.html"].decode().partition("<figure")[0]
     coarse = {"opportunities.value_points": 1, "readiness.initial": 1, "readiness.wear": 0}
     solved = ceasefire.solve(NAME, runs=0, settings=OF_13 | coarse | {"cohesion.fatigue_highest": 0})
     shown = (result, page, " ".join(result.to_dict()["notes"]), solved, solved.details())

@@ -99,7 +99,7 @@ def test_a_report_into_a_full_disk_names_the_folder(tmp_path, monkeypatch):
     def full(*_):
         raise OSError(errno.ENOSPC, "No space left on device")
 
-    monkeypatch.setattr("analysis.documents.report.report_files.write_report", full)
+    monkeypatch.setattr("ceasefire.documents.report.report_files.write_report", full)
     assert f"No space left on device: {tmp_path / 'report'}" in ceasefire("report", str(tmp_path)).stderr
 
 

@@ -46,7 +46,7 @@ EXPORTS = {
 }
 """The commands that share a folder with the user, each with a place for that folder."""
 REFUSALS = {
-    "report": ("report runs --out mine", ["report.html", "manifest.json", "tables/headline.csv"]),
+    "report": ("report runs --out mine", ["report.html", "manifest.json", "tables/effect.csv"]),
     "paper": ("paper --out mine", ["paper.pdf", "manifest.json"]),
     "predict": ("predict --out mine", [PREDICTION.name, PAGE_FILE]),
     "app": ("app --export mine", ["index.html", "paper.pdf", export.MARK]),

@@ -99,18 +99,18 @@ def test_a_report_needs_no_extra_and_has_each_number_under_its_heading(
     words = ["report", str(stored_sweep), "--out", str(tmp_path)]
     done = ceasefire(*words)
     assert done.exit_code == 0 and f"--extra report ceasefire {shell_join(words)}" in done.stderr, done.output
-    assert (tmp_path / "report.html").is_file() and (tmp_path / "tables" / "headline.csv").is_file()
+    assert (tmp_path / "report.html").is_file() and (tmp_path / "tables" / "estimates.csv").is_file()
     assert not (tmp_path / "report.pdf").exists() and "report.pdf" not in done.stdout
 
-    lines = (tmp_path / "tables" / "headline.md").read_text("utf-8").splitlines()
+    lines = (tmp_path / "tables" / "estimates.md").read_text("utf-8").splitlines()
     headings, _, *rows = ([cell.strip() for cell in line.strip("|").split("|")] for line in lines)
     alone, plan, _ = stored
-    for cells, (_, own) in zip(rows, plan.iterrows(), strict=True):
+    cases = [*(own for _, own in plan.iterrows()), alone]
+    for cells, own in zip([*rows[: len(plan)], rows[-1]], cases, strict=True):
         row = dict(zip(headings, cells, strict=True))
-        assert is_shown(row["lasts 60 days (%), monitoring only"], *ends(alone, "holds"))
-        assert is_shown(row["lasts 60 days (%), framework"], *ends(own, "holds"))
-        assert is_shown(row["major attacks per year, framework"], *ends(own, "attacks", 1))
-        assert is_shown(row["direct war per year (%)"], *ends(own, "war"))
+        assert is_shown(row["60-day survival"], 100 * own["holds"])
+        assert is_shown(row["major attacks a year"], own["attacks"])
+        assert is_shown(row["yearly risk of direct war"], 100 * own["war"])
 
 
 @pytest.mark.slow_cases(1)

@@ -5,7 +5,7 @@ import doctest
 import numpy as np
 import pytest
 
-from analysis.documents.briefing.annexes import ANNEXES
+from ceasefire.documents.briefing.annexes import ANNEXES
 from environment import forces
 from environment.engine.compiled_scenario import RUSSIA
 from environment.frameworks import framework as frameworks

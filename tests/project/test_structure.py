@@ -23,7 +23,7 @@ from packaging_support.names import INNER, OUTER, PACKAGE, checkout_name, folder
 from tests.conftest import SLOW_MODULES
 from tests.support.command_line import python
 
-FOLDERS = ("environment", "agents", "experiments", "analysis", "solvers", "publishing")
+FOLDERS = ("environment", "agents", "experiments", "analysis", "solvers", "documents", "publishing")
 ORACLES = {"negmas", "ema_workbench", "pygambit"}
 """Libraries that only tests may import, as reference implementations."""
 STATUSES = {"stated", "inferred", "assumed"}
@@ -95,6 +95,7 @@ def test_imports_run_one_way() -> None:
         "experiments",
         "analysis",
         "solvers",
+        "documents",
         "publishing",
         "api",
         "game",
@@ -115,7 +116,7 @@ def test_the_order_of_imports_covers_every_source_folder() -> None:
 
 ANALYSIS_ORDER = (
     "estimation", "wording", "storage", "charts", "answers", "formats", "one_run", "sensitivity", "talks",
-    "results", "evidence", "documents",
+    "results", "evidence",
 )  # fmt: skip
 
 
@@ -169,7 +170,7 @@ def test_estimators_figures_and_documents_import_no_engine() -> None:
         (module, imported)
         for module, imported in import_graph().edges
         if imported in ENGINES
-        and module.startswith(("analysis", "publishing"))
+        and module.startswith(("analysis", "documents", "publishing"))
         and not module.startswith(SIMULATING)
     ]
     assert found == []

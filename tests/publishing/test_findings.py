@@ -11,7 +11,6 @@ from types import SimpleNamespace
 
 import pytest
 
-from analysis.documents.briefing import shipped
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.wording.named_numbers import number
 from ceasefire.api.sweeps import comparison
@@ -19,6 +18,7 @@ from ceasefire.commands import paper, regeneration
 from ceasefire.commands.findings import basis, remaining_steps, run_steps
 from ceasefire.commands.regeneration import Step
 from ceasefire.commands.step_folders import claim_folder, key_of_runs
+from ceasefire.documents.briefing import shipped
 from ceasefire.page import document
 from ceasefire.page.article import answers
 from ceasefire.publishing.anchors import anchor

@@ -14,14 +14,11 @@ from pathlib import Path
 from pkgutil import resolve_name
 from typing import Any
 
-import numpy as np
 import pandas as pd
 import pytest
 from click.testing import CliRunner, Result
 
 import ceasefire
-from analysis.documents.report.report_data import report_context
-from analysis.documents.report.report_tables import design_table, effect_tables, headline_tables
 from analysis.estimation.quantities import LASTS, QUANTITIES
 from analysis.estimation.quantity_estimates import estimate_change
 from analysis.formats.rendering import typeset
@@ -31,6 +28,8 @@ from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.sweeps import comparison
 from ceasefire.commands import findings, regeneration
 from ceasefire.commands.paper import make_results, unmade
+from ceasefire.documents.report.earlier_names import successor
+from ceasefire.documents.report.sections import folder_result, sections_of
 from ceasefire.publishing.findings import HEADLINE_BEGINS, HEADLINE_ENDS, main_claims
 from ceasefire.publishing.findings import TEXTS as PAGE
 from ceasefire.publishing.paper import model_inputs, working_paper
@@ -379,16 +378,16 @@ def test_numbers_are_listed_with_their_source_and_command(built):
 
 
 @pytest.mark.parametrize("study", ["reliability", "frameworks", "first-month"])
-def test_a_number_has_the_same_name_in_the_paper_and_in_the_report_of_its_study(built, results, study):
-    data = report_context(open_results(results.folder(study)))
-    tables = [*headline_tables(data), effect_tables(data)[0], design_table(data)]
-    reported = {each.name: each for table in tables for each in table.numbers}
-    assert reported.keys() - built.numbers.keys() <= {f"{study}.{key}" for key in ("seed", "shards")}
-    both = reported.keys() & built.numbers.keys()
-    assert len(both) > 50
-    for name in both:
-        ours, theirs = ((each.value, each.low, each.high) for each in (built.numbers[name], reported[name]))
-        assert np.array_equal(ours, theirs, equal_nan=True), name
+def test_a_number_has_the_same_value_in_the_paper_and_in_the_report_of_its_study(built, results, study):
+    stored = open_results(results.folder(study))
+    sections = sections_of(folder_result(stored))
+    reported = [number for section in sections for number in section.numbers(stored.study)]
+    cited = (f"{study}.holds.marginally.", f"{study}.attacks.marginally.", f"{study}.effect.")
+    numbers = [
+        each for name, each in built.numbers.items() if name.startswith(cited) and "observe" not in name
+    ]
+    assert len(numbers) > 10
+    assert [each.name for each in numbers if each.is_known and not successor(each, reported)] == []
 
 
 def test_numbers_of_every_kind_of_step_can_be_traced(built, home, tmp_path):

@@ -14,9 +14,9 @@ import pytest
 
 import ceasefire
 from analysis.answers.caveats import study_assumptions, study_caveats
-from analysis.documents.report.replay import replay_commands
 from analysis.storage.results_folder import open_unchecked
 from analysis.wording.limits import EARLY_EXPIRY, FEW_STATES
+from ceasefire.documents.replay import replay_commands
 from ceasefire.page.tools.folder_runs import replay_request
 from experiments.designs.study import load_study, override, parse_study, stored_study
 from experiments.designs.study_commands import sweep_again

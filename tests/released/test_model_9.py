@@ -10,9 +10,9 @@ from pathlib import Path
 import pyarrow.parquet as pq
 import pytest
 
-from analysis.documents.report.replay import replay_commands
 from analysis.storage.results_folder import open_unchecked
 from ceasefire import BadInput, Game, Results, TalksGame
+from ceasefire.documents.replay import replay_commands
 from ceasefire.game.exercise.parts import Exercise
 from ceasefire.game.treaties import package_values, setting_of
 from ceasefire.page.exercise import Parts

@@ -22,11 +22,7 @@ from typing import Any
 
 import pytest
 
-from analysis.documents.report.report_data import report_context
-from analysis.documents.report.report_tables import likely_tables
-from analysis.evidence.closed_forms import ClosedForms
 from analysis.results.study_results import Results
-from analysis.storage.results_folder import open_unchecked
 from ceasefire import load
 from environment.errors import BadInput, CeasefireError, FolderInUse
 from environment.frameworks import framework as frameworks
@@ -256,9 +252,9 @@ def test_a_stored_what_if_with_a_range_opens_whole(tmp_path: Path) -> None:
 def test_version_7_results_keep_their_posterior_means_and_partners_contribution(stored: Path) -> None:
     """The numbers are those that the sweep printed and wrote."""
     results = Results(stored)
-    [table] = likely_tables(report_context(open_unchecked(stored)))
-    [means] = table.frame.to_dict("records")
-    assert (means["value"], round(means["holds"], 2), round(means["holds_added"], 3)) == ("0.5", 0.98, 0.012)
+    means = {each[1:4]: each for each in results.source.means_of_other_runs()}
+    survival, added = means["holds", "", ""], means["holds", "Ukraine alone", ""]
+    assert (survival.point, round(survival.value, 2), round(added.value, 3)) == (1, 0.98, 0.012)
     effects = results.effects("violence")
     assert [*effects["partners"].round(3)] == [0, 0.378, 0.421]
     assert [*effects["ukraine_acts"].round(3)] == [0.323] * 3
@@ -282,64 +278,34 @@ def test_trace_of_stored_results_gives_commands_only_for_the_versions_that_this_
     stored: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(
-        "analysis.documents.report.report_files.report_pdf", lambda _: b""
+        "ceasefire.documents.report.report_files.has_typst", lambda: False
     )  # needs typst; `SLOW` has the whole report
-    monkeypatch.setattr("analysis.documents.report.report_files.crate_json", lambda *_: b"{}")
+    monkeypatch.setattr("ceasefire.documents.report.report_files.crate_json", lambda *_: b"{}")
     reported = printed("report", str(stored))
-    traced = printed("trace", "tiny.effect.0.5", "--report", str(stored))
+    traced = printed("trace", "tiny.violence_prevented_share.0.5", "--report", str(stored))
     assert re.search(version_pattern(stored), traced), traced
     assert "calculated again from the stored runs" in traced
     assert traced.endswith(": equal\n")
     version = int(stored.name.removeprefix("semantics-"))
     is_included = version in (*SELECTABLE, SEMANTICS)
-    assert ("ceasefire run " in traced, "ceasefire sweep " in traced) == (is_included, is_included)
-    assert (f"--set model_version={version}" in traced) == (version in SELECTABLE)
+    assert ("ceasefire sweep " in traced) == is_included
     assert version == SEMANTICS or re.search(version_pattern(stored), reported), reported
     page = (stored / "report" / "report.html").read_text("utf-8")
-    assert ("ceasefire run --framework" in page, "ceasefire sweep " in page) == (is_included, is_included)
+    assert ("ceasefire sweep " in page) == is_included
 
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize("stored", ["semantics-7"], indirect=True)
-def test_posterior_means_of_version_7_are_reported_as_other_runs_and_traced(
+def test_posterior_means_of_version_7_are_exported_as_other_runs(
     stored: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("analysis.documents.report.report_files.report_pdf", lambda _: b"")
-    monkeypatch.setattr("analysis.documents.report.report_files.crate_json", lambda *_: b"{}")
+    monkeypatch.setattr("ceasefire.documents.report.report_files.has_typst", lambda: False)
+    monkeypatch.setattr("ceasefire.documents.report.report_files.crate_json", lambda *_: b"{}")
     printed("report", str(stored))
     page = (stored / "report" / "report.html").read_text("utf-8")
-    assert "intervals at fixed parameters" in page and "..</strong>" not in page
-    assert "Other runs, over calibrated" in (stored / "report" / "tables" / "likely.tex").read_text("utf-8")
-    for name, file in (
-        ("likely-holds_added", "likely.json"),
-        ("gain-holds_added", "ukraine-acts.parquet"),
-        ("estimate-holds_over_ukraine_alone", "ukraine-acts.parquet"),
-    ):
-        traced = printed("trace", f"tiny.{name}.0.5", "--report", str(stored))
-        assert file in traced and traced.endswith(": equal\n")
-        assert ("= 0.01\n" in traced and "runs/" not in traced) == (file == "likely.json")
-
-
-@pytest.mark.slow_cases(1)
-@pytest.mark.slow
-@pytest.mark.usefixtures("unrendered")
-@pytest.mark.parametrize(
-    "stored", [f"semantics-{version}" for version in range(3, min(SELECTABLE))], indirect=True
-)
-def test_a_closed_form_in_a_report_of_an_absent_version_is_traced_without_an_error(
-    stored: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """The version that made the report wrote its own threshold, which no stored run can confirm."""
-    monkeypatch.setattr("analysis.documents.report.report_files.report_pdf", lambda _: b"")
-    monkeypatch.setattr("analysis.documents.report.report_files.crate_json", lambda *_: b"{}")
-    with monkeypatch.context() as then:
-        version = int(stored.name.rpartition("-")[2])
-        then.setattr("experiments.versioning.identity.SEMANTICS", version)
-        # Its settings had closed forms then, and cannot be resolved now.
-        then.setattr("analysis.documents.report.report_data.ReportContext.theory", ClosedForms(0.44, {}))
-        printed("report", str(stored))
-    numbers = json.loads((stored / "report" / "numbers.json").read_text("utf-8"))
-    assert numbers["tiny.threshold"]["value"] == 0.44
-    traced = printed("trace", "tiny.threshold", "--report", str(stored))
-    assert "needs the model version that made it" in traced
+    assert "fixed parameters" in page and "tables/other-runs.csv" in page
+    means = (stored / "report" / "tables" / "other-runs.csv").read_text("utf-8")
+    assert "\n1,holds,Ukraine alone,,0.01" in means
+    traced = printed("trace", "tiny.contribution.0.5", "--report", str(stored))
+    assert "ukraine-acts.parquet" in traced and traced.endswith(": equal\n")

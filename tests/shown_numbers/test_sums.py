@@ -4,10 +4,10 @@ import random
 
 import pytest
 
-from analysis.documents.briefing.briefing_files import with_numbers
 from analysis.results.changes import ChangeResults
+from ceasefire.documents.briefing.briefing_files import with_numbers
 from ceasefire.page.ask.screen import wording
-from tests.analysis.documents.test_briefing import briefing_of
+from tests.documents.test_briefing import briefing_of
 from tests.page.test_ask import STORED
 from tests.support.invented_results import invented
 from tests.support.stated_numbers import contradictions

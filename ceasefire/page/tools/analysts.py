@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any
 
-from analysis.documents.briefing.briefing_files import page
-from analysis.documents.briefing.shipped import load as stored_briefing
+from ceasefire.documents.briefing.briefing_files import page
+from ceasefire.documents.briefing.shipped import load as stored_briefing
 from ceasefire.page.request import CeasefireRequest, own_framework
 from ceasefire.page.tools.setting_list import settings as settings
 from environment.errors import BadInput

@@ -4,9 +4,9 @@ import numpy as np
 import pytest
 from matplotlib.figure import Figure
 
-from analysis.documents.briefing.cases import CHANGES
 from analysis.estimation.estimates import Estimate
 from analysis.wording.notes import COST_NOTE
+from ceasefire.documents.briefing.cases import CHANGES
 from environment.data import tables
 from experiments.designs.study import load_study
 from tests.support.command_line import ROOT, printed
@@ -88,13 +88,13 @@ def test_levers_that_the_briefing_simulates_have_its_settings():
 @pytest.mark.usefixtures("unrendered")
 def test_the_numbers_of_a_ranking_are_reported_and_traced(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("analysis.documents.report.report_files.has_typst", lambda: False)
+    monkeypatch.setattr("ceasefire.documents.report.report_files.has_typst", lambda: False)
     study = 'figure.ranking = "gains"\nparameters.reliability = [0.1, 0.5, 1.0]\n'
     (tmp_path / "own.toml").write_text(study, "utf-8")
     printed("sweep", "own.toml", "--runs", "40", "--days", "90", "--workers", "1", "--out", "out")
     printed("report", "out")
-    for name in ("holds_over_the_first_case", "cost"):
-        assert printed("trace", f"own.estimate-{name}.1", "--report", "out/report").endswith(": equal\n")
+    for name in ("survival.1.vs.0.1", "cost.1"):
+        assert printed("trace", f"own.{name}", "--report", "out/report").endswith(": equal\n")
 
 
 def test_a_change_of_less_than_three_runs_is_noise_whatever_its_interval(monkeypatch):

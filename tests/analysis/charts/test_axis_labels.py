@@ -32,7 +32,7 @@ def test_percentages_get_the_decimals_that_their_ticks_need(limits, example):
 def test_no_figure_sets_the_decimals_of_an_axis_itself():
     sources = (
         path
-        for folder in ("analysis", "solvers", "publishing", "page", "game")
+        for folder in ("analysis", "solvers", "documents", "publishing", "page", "game")
         for path in folder_path(folder).rglob("*.py")
     )
     marks = ("PercentFormatter(", "FormatStrFormatter(", "ScalarFormatter(")

@@ -77,7 +77,7 @@ def test_no_colour_is_in_the_table_twice():
 def test_no_style_sheet_script_or_figure_has_a_hue_of_its_own():
     sources = [
         path
-        for folder in ("analysis", "solvers", "publishing", "page", "game")
+        for folder in ("analysis", "solvers", "documents", "publishing", "page", "game")
         for path in folder_path(folder).rglob("*")
         if path.suffix in (".py", ".js", ".j2") or (folder, path.suffix) == ("page", ".css")
     ]

@@ -8,11 +8,11 @@ import pytest
 from matplotlib.figure import Figure
 
 import ceasefire
-from analysis.documents.briefing import shipped
-from analysis.documents.briefing.briefing_files import drawings
-from analysis.documents.report.report_files import write_report
 from analysis.estimation.over_assumptions import OverAssumptions
 from analysis.results.changes import ChangeResults
+from ceasefire.documents.briefing import shipped
+from ceasefire.documents.briefing.briefing_files import drawings
+from ceasefire.documents.report.report_files import write_report
 from ceasefire.publishing.findings import study_figures
 from ceasefire.publishing.paper.treaty_figures import charts_of
 from ceasefire.publishing.paper.working_paper import build_parts

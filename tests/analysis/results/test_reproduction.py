@@ -100,7 +100,7 @@ def test_a_memo_alone_reproduces_its_table_in_an_empty_folder(make, tmp_path, mo
 
 @pytest.mark.slow
 def test_a_report_names_no_folder_of_its_author(tmp_path, monkeypatch):
-    monkeypatch.setattr("analysis.documents.report.report_files.has_typst", lambda: False)
+    monkeypatch.setattr("ceasefire.documents.report.report_files.has_typst", lambda: False)
     (author := tmp_path / PRIVATE).mkdir()
     framework, scenario = own_files(author)
     changes = {"reliability": 0.2}

@@ -60,8 +60,8 @@ def test_the_chart_has_the_intervals_of_the_levels(what_if):
 def test_report_trace_and_verify_read_the_changed_runs(what_if, folder, tmp_path):
     report = json.loads(printed("report", "out", "--format", "json", cwd=tmp_path))
     assert report["answer"] == what_if.answer().paragraph
-    assert report["figures"][:2] == report["tables"][:2] == ["change", "estimates"]
-    traced = printed("trace", "compare.change-survival.multi-tier.after", "--report", "out", cwd=tmp_path)
+    assert report["figures"][0] == report["tables"][0] == "estimates"
+    traced = printed("trace", "compare.survival.multi-tier.after", "--report", "out", cwd=tmp_path)
     assert "changed/runs/" in traced and "the file agrees" in traced and ": equal" in traced
     assert "480 runs" in printed("verify", "out", cwd=tmp_path)
     next((folder / "changed" / "runs").iterdir()).write_bytes(b"damaged")

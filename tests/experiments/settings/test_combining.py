@@ -9,13 +9,13 @@ from pathlib import Path
 import pytest
 
 import ceasefire
-from analysis.documents.briefing.cases import study_of
 from ceasefire.api.changes import changed_study
 from ceasefire.api.inputs import merged_settings
 from ceasefire.api.running import Sweep
 from ceasefire.api.sweeps import comparison
 from ceasefire.commands.options import parse_settings
 from ceasefire.commands.sweep import compare_command, sweep_command
+from ceasefire.documents.briefing.cases import study_of
 from ceasefire.game.setup import make_setup
 from ceasefire.page.request import CeasefireRequest
 from environment.data import tables

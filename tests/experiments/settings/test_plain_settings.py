@@ -6,10 +6,10 @@ import pytest
 
 import ceasefire
 from analysis.answers.without_effect import study_notes
-from analysis.documents.briefing.cases import brief_study
 from ceasefire.api.changes import changed_study
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.sweeps import comparison
+from ceasefire.documents.briefing.cases import brief_study
 from environment.errors import BadInput
 from experiments.settings.plain_names import EXTRA_DELAY, MINIMUM_DELAY
 from experiments.settings.reduced import reduced

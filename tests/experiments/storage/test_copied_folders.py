@@ -42,8 +42,8 @@ needs_git = pytest.mark.skipif(shutil.which("git") is None, reason="Git is not i
 def _quickly(monkeypatch: pytest.MonkeyPatch) -> None:
     """Simulate in this process, and write reports without the PDF and the RO-Crate."""
     monkeypatch.setattr("experiments.sweep.run_rounds", run_here)
-    monkeypatch.setattr("analysis.documents.report.report_files.report_pdf", lambda _: b"")
-    monkeypatch.setattr("analysis.documents.report.report_files.crate_json", lambda *_: b"{}")
+    monkeypatch.setattr("ceasefire.documents.report.report_files.has_typst", lambda: False)
+    monkeypatch.setattr("ceasefire.documents.report.report_files.crate_json", lambda *_: b"{}")
 
 
 def released(name: str, place: Path) -> Path:
@@ -133,7 +133,7 @@ def test_a_cloned_report_is_verified_traced_and_rebuilt_to_the_same_bytes(tmp_pa
     add_system_files(clone)
     printed("verify", str(clone))
     printed("effects", str(clone))
-    traced = printed("trace", "tiny.effect.0.5", "--report", str(clone))
+    traced = printed("trace", "tiny.violence_prevented_share.0.5", "--report", str(clone))
     assert traced.endswith(": equal\n") and "the file agrees" in traced
     printed("report", str(clone))
     assert digests(clone / "report") == digests(folder / "report")
@@ -229,7 +229,7 @@ def test_report_and_trace_use_the_runs_when_a_table_was_saved_again(tmp_path):
     for name in ("effect.csv", "likely.json"):
         save_in_a_spreadsheet(folder / name)
     assert "are not used: effect.csv, likely.json" in printed("report", str(folder))
-    traced = printed("trace", "tiny.effect.0.5", "--report", str(folder))
+    traced = printed("trace", "tiny.violence_prevented_share.0.5", "--report", str(folder))
     assert traced.endswith(": equal\n") and "report/tables/effect.csv" in traced
 
 
@@ -241,10 +241,11 @@ def test_a_sampled_sweep_is_reported_and_traced_from_its_runs(tmp_path):
     mark_finished(folder)
     printed("report", str(folder))
     numbers = json.loads((folder / "report" / "numbers.json").read_bytes())
-    number = next(name for name in numbers if "over-sample" in name)
+    number = next(name for name in numbers if ".effect." in name)
     traced = json.loads(printed("trace", number, "--report", str(folder), "--format", "json"))
     assert traced["equal"] and traced["cell_equal"] and len(traced["shards"]) > 4
-    assert (folder / "report" / "figures" / "sample.svg").is_file()
+    assert (folder / "report" / "figures" / "estimates.svg").is_file()
+    assert (folder / "report" / "tables" / "over-sample.csv").is_file()
     printed("verify", str(folder))
 
 

@@ -123,7 +123,7 @@ def test_resuming_keeps_further_files_and_their_checksums(later, runs):
 @pytest.mark.long
 @pytest.mark.usefixtures("unrendered")
 def test_every_route_opens_a_what_if_with_further_files(tmp_path, monkeypatch):
-    monkeypatch.setattr("analysis.documents.report.report_files.has_typst", lambda: False)
+    monkeypatch.setattr("ceasefire.documents.report.report_files.has_typst", lambda: False)
     folder = tmp_path / "out"
     made = ceasefire.compare(changes={"reliability": 0.9}, runs=8, days=30, workers=1, out=folder)
     printed("report", str(folder))

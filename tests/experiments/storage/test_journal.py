@@ -12,9 +12,9 @@ import numpy as np
 import platformdirs
 import pytest
 
-from analysis.documents.briefing import shipped
 from ceasefire.api import precomputed_briefings
 from ceasefire.commands import paper
+from ceasefire.documents.briefing import shipped
 from ceasefire.page.article import answers, grid
 from ceasefire.publishing.paper.plan import PaperResults, load_plan
 from environment.errors import RunFailed

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 import ceasefire
-from analysis.documents.report.report_files import place_report
 from analysis.storage.results_folder import open_unchecked
+from ceasefire.documents.report.report_files import place_report
 from ceasefire.page import export
 from experiments.running import warmup
 from experiments.storage.folder import make_subfolders, store_file
@@ -28,7 +28,7 @@ def in_a_new_folder(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr("experiments.sweep.run_rounds", small_sweep.run_here)
     for module in ("report.report_files", "briefing.briefing_files"):  # Typst rejects unrendered figures
-        monkeypatch.setattr(f"analysis.documents.{module}.has_typst", lambda: False)
+        monkeypatch.setattr(f"ceasefire.documents.{module}.has_typst", lambda: False)
 
 
 def toy_sweep(runs=4, **options):

@@ -1,1 +1,0 @@
-"""Documents built from stored results: printed tables, reports and briefings."""
