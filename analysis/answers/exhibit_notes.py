@@ -9,6 +9,7 @@ from typing import Any
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_table import Bracket, ExhibitTable, StackedTable
+from analysis.answers.other_outcomes import has_other_outcomes
 from analysis.answers.study_facts import ASSUMPTION_SETS
 from analysis.answers.study_notes import StudyNotes
 from analysis.answers.without_effect import as_simulated
@@ -80,6 +81,8 @@ def exhibit_of(
         source=table.source("" if is_of_baseline else facts.only_subject, size, varies_all),
     )
     notes = [*answer_notes(experiment, *factorials), *table_notes(experiment, table)]
+    if has_other_outcomes(experiment):  # some of them are yearly
+        notes += [note.with_rank(Rank.CAVEAT) for note in facts.risk_notes]
     return exhibit.with_notes([*notes, *method_notes(experiment, *factorials)])
 
 
@@ -134,7 +137,9 @@ def answer_notes(experiment: Experiment, *factorials: Factorial) -> list[str]:
     notes += [note.with_rank(Rank.CAVEAT) for note in facts.unit_definitions if note == WAR_YEAR]
     for factorial in factorials:
         quantity = factorial.measure.quantity
-        caveats = [*unit_notes([quantity.unit]), *(facts.yearly_risk_notes if quantity.key == WAR else ())]
+        caveats = unit_notes([quantity.unit])
+        if quantity.yearly or quantity.key == WAR:
+            caveats += facts.yearly_risk_notes if quantity.key == WAR else facts.risk_notes
         notes += [quantity.note, *(note.with_rank(Rank.CAVEAT) for note in caveats)]
     return [note for note in notes if note]
 

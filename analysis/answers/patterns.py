@@ -10,6 +10,7 @@ from enum import Enum
 
 from analysis.estimation.verdicts import Difference, Verdict
 from analysis.wording.number_format import NumberFormat
+from analysis.wording.setting_words import Amount
 
 AVERAGED = "averaged"
 """The value of another factor over which a change is averaged."""
@@ -74,7 +75,9 @@ def change_line(
 
     `levels` are those of the `quantity` at these values, and `others` has the value of each other factor by its label.
     """
-    start, end = _with_one_unit(*values)
+    start, end = values
+    if isinstance(start, Amount) and isinstance(end, Amount) and start.unit == end.unit:
+        start = start.figure  # "from 6 to 72 hours"
     before, after = levels
     return _pattern_for(difference).line(
         setting=setting,
@@ -127,13 +130,6 @@ def in_brackets(others: Mapping[str, str]) -> str:
     """Return the gap `others`, given the value of each other factor by its label."""
     listed_others = "; ".join(f"{label}: {value}" for label, value in others.items())
     return f" ({listed_others})" if others else ""
-
-
-def _with_one_unit(start: str, end: str) -> tuple[str, str]:
-    """Return two values, of which only the second has a unit that they share: "6" and "72 hours"."""
-    number, _, unit = start.partition(" ")
-    shares_unit = number[-1:].isdigit() and unit == end.partition(" ")[2]
-    return (number if shares_unit else start), end
 
 
 def _pattern_for(difference: Difference) -> Pattern:

@@ -150,12 +150,14 @@ class WordDocument:
         self.room -= box.height
 
     def add_chart(self, plot: Callable[[Axes], object], reserved: float = 0) -> None:
-        """Add a chart as large as the page allows. If it need shrink only a little, it leaves some room `reserved`."""
+        """Add a chart without its title, as large as the page allows. It shrinks a little to leave room `reserved`."""
         image = io.BytesIO()
         with house_style():
             figure = Figure(layout="constrained", label=RESIZABLE)
             axes = figure.subplots()
             plot(axes)
+            title = title_of(axes)
+            axes.set_title("", loc="left")  # the box above has the result
             FigureCanvasAgg(figure).print_figure(image, format="png", dpi=200)
         full_height = TEXT_WIDTH * figure.get_figheight() / figure.get_figwidth()
         self.room -= 3 * GAP
@@ -169,7 +171,7 @@ class WordDocument:
         paragraph.paragraph_format.space_before = Pt(2 * GAP)
         picture = paragraph.add_run().add_picture(image, height=Pt(height))
         picture._inline.attrib.update({"distL": "0", "distR": "0"})  # no margin at either side
-        picture._inline.docPr.set("descr", printable(title_of(axes)))  # alternative text
+        picture._inline.docPr.set("descr", printable(title))  # alternative text
         self.room -= height
 
 

@@ -12,7 +12,7 @@ import pandas as pd
 
 from analysis.answers.asking.change_estimates import AFTER, BEFORE, CASES, ChangeEstimates
 from analysis.answers.asking.experiment import Experiment
-from analysis.answers.asking.layouts import what_if_layout
+from analysis.answers.asking.layouts import is_named, what_if_layout
 from analysis.answers.asking.old_values import beside_old_values, old_value_name, old_values
 from analysis.answers.asking.replayed import Sources
 from analysis.answers.assumption_ranking import AssumptionRanking
@@ -383,7 +383,7 @@ class ChangeResults(ExperimentResults):
             before = [f"before the change, {clause}" for clause in words.items]
             after = [f"after the change, {clause}" for clause in listed_changes]
             return Clauses.of(before + after)
-        if self._is_single and len(self.changes[0]) > 1:  # the result does not give their values
+        if self._is_single and not is_named(self.changes[0]):
             before = [f"{words} before the change"] if words and replaced_keys else list(words.items)
             return Clauses.of([*before, f"after the change, {describe_settings(self.changes[0])}"])
         is_only_setting = self._is_single and len(words.items) == len(self.changes[0]) == 1

@@ -311,7 +311,9 @@ class QuantityResults(Result):
     def _python_remark(self, quantity: str | list[str]) -> str:
         baseline = f", baseline={self._subject.baseline!r}" if self._subject.baseline else ""
         asked = self._experiment.asked or repr(quantity)
-        return f"In Python, call about({asked}{baseline}) on the results of the following command."
+        call = f"In Python, call about({asked}{baseline}) on the results of the following command."
+        functions = [f"the function “{name}”" for name in dict.fromkeys(self._experiment.functions)]
+        return f"Ask the author for {listed(functions)}. {call}" if functions else call
 
     @property
     def _origin_note(self) -> str:

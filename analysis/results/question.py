@@ -64,7 +64,10 @@ class QuantityQuestion:
         has_user_quantity = any(isinstance(request, OwnQuantity) for request in quantities)
         needs_runs = has_user_quantity or self.by or self.same_days or self.runs is not None
         if needs_runs or self.where:
-            experiment = experiment._replace(asked=self._arguments())
+            functions = [
+                name for each in quantities if isinstance(each, OwnQuantity) for name in each.functions
+            ]
+            experiment = experiment._replace(asked=self._arguments(), functions=functions)
         if not (needs_runs and quantities):
             return answering(experiment, names, self.baseline)
         pair = self._pair(names)

@@ -45,6 +45,20 @@ NEVER = {WITHDRAWAL: "{state} stays", SCHEDULED_DAY: "nothing changes"}
 """What a day after the simulated period means."""
 
 
+class Amount(str):
+    """A value that is a `figure` followed by a `unit`, as text."""
+
+    figure: str
+    unit: str
+
+    @classmethod
+    def of(cls, figure: str, unit: str) -> Amount:
+        """Join a figure and its unit, which may be empty."""
+        amount = cls(f"{figure} {unit}".strip())
+        amount.figure, amount.unit = figure, unit
+        return amount
+
+
 def describe_settings(settings: Mapping[str, Any], reworded: Mapping[str, str] | None = None) -> Clauses:
     """Return settings, in order of time, as clauses that fit after "What if" or "if"; empty if there are none.
 
@@ -281,7 +295,7 @@ def value_name(key: str, value: object) -> str:
     """
     label = label_of(key)
     years = WHOLE_YEARS.get(_stored(label, plain(value))) if label.kind == "d" else None
-    return f"{years} years" if years else value_words(key, value)
+    return Amount.of(str(years), "years") if years else value_words(key, value)
 
 
 def whole_years(key: str, values: Sequence[float]) -> list[int]:
@@ -326,7 +340,7 @@ def _amount(label: Label, number: float, figure: str) -> str:
         return level_words(int(number))
     if label.is_percentage:
         return figure + label.unit.removeprefix("%")
-    return f"{figure} {label.singular_unit if figure == '1' else label.unit}".strip()
+    return Amount.of(figure, label.singular_unit if figure == "1" else label.unit)
 
 
 def _list_words(key: str, value: object) -> str:

@@ -32,6 +32,8 @@ class Experiment(NamedTuple):
         The single change of a what-if, which is its last factor, as a clause.
     asked
         The arguments of ``about``, apart from the baseline, if no command can ask for the answer.
+    functions
+        The names of the user's functions among them.
     same_days
         Whether the runs count only while all that are compared are in force.
     same_days_for
@@ -52,6 +54,7 @@ class Experiment(NamedTuple):
     origin: str = ""
     condition: str = ""
     asked: str = ""
+    functions: Sequence[str] = ()
     same_days: bool = False
     same_days_for: Collection[str] = ()
     scope: str = ""

@@ -23,10 +23,12 @@ from analysis.wording.setting_words import (
     value_name,
     value_words,
 )
-from environment.support.formatting import counted, listed, who
+from environment.support.formatting import counted, who
 
 RANKING_REFERENCE = 0
 """The design point with which a ranking compares the others."""
+MOST_NAMED = 3
+"""The most clauses with which a what-if names its change."""
 
 
 def study_layout(facts: StudyFacts) -> Layout:
@@ -123,7 +125,10 @@ def what_if_layout(
     change = _change_factor(facts, changes, reworded)
     if len(changes) == 1:
         [settings] = changes.values()
-        change = _with_old_and_new(facts, change, settings, old_values)
+        if len(settings) == 1:
+            change = _with_old_and_new(facts, change, settings, old_values)
+        else:
+            change = _with_clauses(facts, change, settings, reworded)
         change = replace(change, reported=None if settings.keys() & facts.study.settings.keys() else 0)
     cells = {}
     for place, cell in before.cells.items():
@@ -142,16 +147,28 @@ def _with_old_and_new(
     facts: StudyFacts, change: Factor, settings: Mapping[str, Any], old_values: Mapping[str, Any]
 ) -> Factor:
     """Return the factor of a single change as the setting that it changes, with the old and the new value."""
-    if len(settings) != 1:
-        nouns = [facts.factor_noun(key) for key in settings]
-        noun = listed(nouns) if len(nouns) == 2 else counted(len(nouns), "setting")
-        return replace(change, noun=noun, short_noun="settings", names=["the old values", "the new values"])
     [(key, value)] = settings.items()
     names = [old_value_name(key, old_values), value_name(key, value)]
     if key in old_values and facts.compared(settings):  # the scale means little by itself
         places = [place_words(key, old_values[key]), place_words(key, value)]
         names = places if all(places) and len(set(places)) == 2 else names
     return replace(change, noun=facts.factor_noun(key), names=names)
+
+
+def is_named(settings: Mapping[str, Any]) -> bool:
+    """Return whether the result line and the rows of a what-if have room to name all that it changes."""
+    return 0 < len(describe_settings(settings).items) <= MOST_NAMED
+
+
+def _with_clauses(
+    facts: StudyFacts, change: Factor, settings: Mapping[str, Any], reworded: Mapping[str, str]
+) -> Factor:
+    """Return the factor of a change of several settings, whose second level says what changes."""
+    if not is_named(settings):
+        noun = counted(len(settings), "setting")
+        return replace(change, noun=noun, short_noun="settings", names=["the old values", "the new values"])
+    clauses = facts.with_actors(describe_settings(settings, reworded))
+    return replace(change, noun="the case", names=["unchanged", clauses], has_own_labels=True)
 
 
 def _change_factor(

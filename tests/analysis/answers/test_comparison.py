@@ -16,8 +16,10 @@ from analysis.estimation.quantities import RELATIVE_QUANTITIES
 from analysis.estimation.vocabulary import vocabulary
 from analysis.formats.answer_table import answer_table
 from analysis.results.changes import ChangeResults
+from analysis.wording.notes import SCALED_RISKS
 from environment.errors import BadInput
 from tests.support.exhibits import NUMBER, number_in, statements
+from tests.support.fixed_runs import fixed_sweep
 from tests.support.invented_results import exact_sweep, invented
 from tests.support.toy_designs import toy_results, with_outcomes
 
@@ -248,6 +250,23 @@ def test_a_parameter_with_one_value_is_given_and_a_replaced_setting_is_not():
     assert "from high to low" in changed.results[0] and not changed.given
 
 
+def test_only_a_unit_that_two_amounts_share_is_left_out():
+    named = {
+        "named": {
+            "option": {"20 troops, kept": {"reliability": 0.2}, "60 troops, kept": {"reliability": 0.8}}
+        }
+    }
+    exhibit = with_outcomes(named, lambda _: (0.6, 1, 0.05)).answer()
+    assert "from “20 troops, kept” to “60 troops, kept”" in exhibit.results[0]
+
+
+@pytest.mark.parametrize("quantity", ["survival", "major_attacks", "war_risk"])
+@pytest.mark.parametrize("days", [30, 365])
+def test_only_a_short_period_says_that_yearly_numbers_are_scaled_up(quantity, days):
+    exhibit = fixed_sweep(12, float(days)).about(quantity).answer()
+    assert (SCALED_RISKS in exhibit.caveats) == (days < 365)
+
+
 def what_if(changes, after=0.9, **fields):
     design = {"frameworks": ["multi-tier"], **fields}
     before, changed = (
@@ -260,7 +279,9 @@ def test_a_what_if_names_the_old_and_the_new_value():
     assert "army from 800,000 to 600,000 soldiers raises" in what_if({"army": 600_000}).finding()
     assert "from never to day 30 raises" in what_if({"state.USA.withdrawal_day": 30}).finding()
     several = what_if({"army": 600_000, "reliability": 0.9, "troops": 10_000}).answer()
-    assert several.results[0].startswith("Changing 3 settings from the old values to the new values raises")
+    for text in (several.results[0], several.rows[1][0]):
+        assert all(value in text for value in ("600,000", "90% instead of 41%", "10,000"))
+    assert "values" not in several.results[0] and several.rows[0][0] == "unchanged"
     assert several.given[0] == "size of Ukraine's army, new value: 600,000 soldiers (old: 800,000 soldiers)"
 
 
@@ -269,7 +290,7 @@ def test_the_chart_and_the_caption_of_several_changes_give_their_values():
     changed = what_if({"army": 600_000, "reliability": 0.9, "state.Poland.takes_part": 0})
     drawn = " ".join(text.get_text() for text in changed.plot(Figure().subplots()).figure.findobj(Text))
     for text in (" ".join(drawn.split()), changed.caption()):
-        assert all(words in text for words in ("after the change", "600,000", "is 90%", "Poland stays out"))
+        assert all(words in text for words in ("600,000", "is 90%", "Poland stays out"))
 
 
 def test_a_what_if_under_other_assumptions_has_their_mean_and_the_deciding_one():

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 
 import pytest
 from matplotlib.figure import Figure
@@ -21,6 +22,7 @@ from analysis.results.result import Result
 from analysis.results.study_results import Results
 from environment.engine.compiler.kernel import ROOT
 from tests.support.command_line import ceasefire, printed
+from tests.support.fixed_runs import fixed_sweep
 from tests.support.outputs import box_texts, boxed_text, read_memo
 
 EXHIBIT = Exhibit(question="Question?", results=["Answer."])
@@ -181,3 +183,26 @@ def test_a_memo_without_a_name_replaces_no_file(tmp_path, monkeypatch):
 def test_a_memo_needs_results(results, tmp_path):
     with pytest.raises(library.BadInput, match="a list of results"):
         library.memo(results, tmp_path / "memo.docx")
+
+
+@pytest.mark.slow
+def test_the_chart_of_a_memo_does_not_repeat_the_result():
+    drawn = []
+
+    def plot(axes):
+        drawn.append(add_heading(axes, "answer", []))
+
+    answer = Exhibit(question="Question?", results=["Answer."], heads=["case"], rows=[["a"]])
+    memo = read_memo(memo_content([entry(answer, plot)]))
+    assert not drawn[0].get_title("left") and memo.inline_shapes[0]._inline.docPr.get("descr") == "Answer"
+
+
+def test_a_memo_asks_for_a_users_function_by_a_name_that_python_accepts():
+    share = library.quantity("the ratio", lambda runs: runs["violations_4"], per=partial(days_of))
+    remark = fixed_sweep(12).about(share)._python_remark("")
+    assert remark.startswith("Ask the author for the function “amount” and the function “denominator”.")
+    assert "quantity('the ratio', amount, per=denominator," in remark
+
+
+def days_of(runs):
+    return runs["days_survived"]
