@@ -281,7 +281,7 @@ def test_trace_of_stored_results_gives_commands_only_for_the_versions_that_this_
         "ceasefire.documents.report.report_files.has_typst", lambda: False
     )  # needs typst; `SLOW` has the whole report
     monkeypatch.setattr("ceasefire.documents.report.report_files.crate_json", lambda *_: b"{}")
-    reported = printed("report", str(stored))
+    reported = " ".join(printed("report", str(stored)).split())
     traced = printed("trace", "tiny.violence_prevented_share.0.5", "--report", str(stored))
     assert re.search(version_pattern(stored), traced), traced
     assert "calculated again from the stored runs" in traced

@@ -228,7 +228,7 @@ def test_report_and_trace_use_the_runs_when_a_table_was_saved_again(tmp_path):
     folder = released("semantics-7", tmp_path)
     for name in ("effect.csv", "likely.json"):
         save_in_a_spreadsheet(folder / name)
-    assert "are not used: effect.csv, likely.json" in printed("report", str(folder))
+    assert "are not used: effect.csv, likely.json" in " ".join(printed("report", str(folder)).split())
     traced = printed("trace", "tiny.violence_prevented_share.0.5", "--report", str(folder))
     assert traced.endswith(": equal\n") and "report/tables/effect.csv" in traced
 
