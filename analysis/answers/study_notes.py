@@ -221,10 +221,6 @@ class StudyNotes(StudyFacts):
         """The `assumptions` that stand under "Rests on"."""
         return [as_basis(note) for note in self.assumptions if note != NO_FORECAST]
 
-    def assumption_note(self) -> Note:
-        """Return the `assumptions` as one note."""
-        return Note(" ".join(note.brief for note in self.assumptions), Rank.STANDING)
-
     @property
     def _incentive_moves_renunciations(self) -> bool:
         """Whether setting Russia's incentive also shifts other calibrated parameters, as in model version 10.

@@ -8,13 +8,14 @@ from functools import cached_property
 import pandas as pd
 
 from analysis.answers.asking.old_values import has_current_default
-from analysis.answers.main_table import MainTable, QuantityColumn
+from analysis.answers.main_table import MainTable
 from analysis.answers.study_facts import TableLine
 from analysis.answers.without_effect import why_unused
 from analysis.estimation.estimate_table import OWN
+from analysis.estimation.quantities import ATTACKS
 from analysis.estimation.reach import REACHED, Threshold, find_threshold
 from analysis.estimation.reported import Estimate
-from analysis.estimation.vocabulary import Measure
+from analysis.estimation.vocabulary import Measure, Selection
 from analysis.wording.notes import Note, Rank
 from analysis.wording.setting_words import is_share, value_words
 from environment.support.formatting import (
@@ -55,9 +56,9 @@ class ThresholdSearch(MainTable):
         return self._target.is_ceiling
 
     @property
-    def outcome_columns(self) -> list[QuantityColumn]:
-        """The risk of direct war, which alone accompanies survival."""
-        return [QuantityColumn(self.war_head, self.risk_key)]
+    def listed_quantities(self) -> list[Selection]:
+        """The usual quantities without major attacks."""
+        return [each for each in super().listed_quantities if each.key != ATTACKS]
 
     @property
     def setting(self) -> str:

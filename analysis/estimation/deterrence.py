@@ -20,8 +20,6 @@ from analysis.estimation.estimate_table import MONITORING_ONLY, EstimateTable
 from analysis.estimation.estimates import (
     CONFIDENCE,
     FEW,
-    NO_CLUSTERED_INTERVAL,
-    NO_INTERVAL,
     NOTHING,
     Blocks,
     Estimate,
@@ -149,12 +147,6 @@ def effects_on(outcomes: Mapping[str, OutcomeEstimates], runs: pd.DataFrame) -> 
 def _is_numeric(column: pd.Series) -> bool:
     """Return whether a column holds no text. An empty column, left when every run fails, counts as numeric."""
     return pd.api.types.infer_dtype(column) not in ("string", "categorical")
-
-
-def missing_interval_note(table: pd.DataFrame, calibrated: bool = False) -> str:
-    """Return a note for the reader if some effect in the table has no interval; otherwise an empty string."""
-    note = NO_CLUSTERED_INTERVAL if calibrated else NO_INTERVAL
-    return note if (table["effect"].notna() & table["low"].isna()).any() else ""
 
 
 def has_parts(table: pd.DataFrame) -> bool:

@@ -5,9 +5,9 @@ Older results folders give only the quantities that their columns allow.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from itertools import combinations, pairwise
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
@@ -100,21 +100,10 @@ def own_violator(loss: float | None) -> str:
     return violator_at(VIOLATORS["marginally"] if loss is None else loss)
 
 
-class IncentiveArms(NamedTuple):
-    """The key of an incentive to attack, and the names of the two arms that were simulated with it."""
-
-    violator: str
-    baseline_arm: str
-    framework_arm: str
-
-
-def typed_arms(runs: pd.DataFrame, loss: float | None) -> Iterator[IncentiveArms]:
-    """Yield each simulated incentive to attack, the main one first, with its baseline and framework arm names."""
-    yield IncentiveArms(own_violator(loss), OBSERVE_ONLY, FULL)
-    names = set(runs["arm"].unique())
-    for name in VIOLATORS:
-        if typed_arm(FULL, name) in names:
-            yield IncentiveArms(name, typed_arm(OBSERVE_ONLY, name), typed_arm(FULL, name))
+def incentives_of(runs: pd.DataFrame, loss: float | None) -> list[str]:
+    """Return the key of each simulated incentive to attack, the main one first."""
+    arms = set(runs["arm"].unique())
+    return [own_violator(loss), *(name for name in VIOLATORS if typed_arm(FULL, name) in arms)]
 
 
 def _levels(table: EstimateTable, point: int, arm: str) -> dict[str, float]:

@@ -16,7 +16,6 @@ from analysis.answers.number_rows import NumberRow
 from analysis.answers.range_exhibit import RangeExhibit
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.study_notes import StudyNotes
-from analysis.answers.tidy import MAIN, factors, selections
 from analysis.charts.case_rows import Case, End
 from analysis.charts.colours import GREY, Colour
 from analysis.estimation.estimate_table import UKRAINE_ALONE, NotRecorded
@@ -277,24 +276,3 @@ def main_ranking(facts: StudyNotes) -> RangeResults | None:
         return None
     ranking = RangeResults(facts)
     return ranking if ranking.effects else None
-
-
-def _factor_column(key: str) -> str:
-    """Return the name of a factor's column, with a suffix if the summary has a column of that name."""
-    return f"{key}_value" if key in ("setting", *COLUMNS) else key
-
-
-def ranges_table(facts: StudyNotes) -> pd.DataFrame:
-    """Return `RangeResults.summary` for every design point and quantity."""
-    factors_by_point = factors(facts.study, facts.table) if facts.ranges else {}
-    rows = []
-    for point in ranged_points(facts):
-        factor_columns = {_factor_column(key): value for key, value in factors_by_point[point].items()}
-        for quantity, selection in selections(MAIN, facts.table.survival).items():
-            if not selection.estimate(facts.table, point).is_known:
-                continue
-            summary = RangeResults(facts, quantity, point).summary()
-            case_columns = {"point": point, **factor_columns, "quantity": quantity}
-            records = summary.reset_index().to_dict("records")
-            rows += [case_columns | record for record in records]
-    return pd.DataFrame(rows)

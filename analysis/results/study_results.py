@@ -57,7 +57,7 @@ from analysis.estimation.study_tables import (
     append_columns,
     differences_view,
     effect_columns,
-    typed_arms,
+    incentives_of,
 )
 from analysis.estimation.vocabulary import (
     Measure,
@@ -336,7 +336,7 @@ class Results(ExperimentResults):
     @cached_property
     def tables(self) -> dict[str, EstimateTable]:
         """The table of estimates for each level of Russia's incentive to attack that was run, the main one first."""
-        own, *further = (violator for violator, *_ in typed_arms(self.core_runs, self.study.loss()))
+        own, *further = incentives_of(self.core_runs, self.study.loss())
         return {own: self.table} | {name: self._table(violator=name) for name in further}
 
     @property

@@ -12,7 +12,6 @@ from analysis.answers.main_table import MainTable
 from analysis.answers.number_rows import NumberRow, level_rows
 from analysis.answers.other_outcomes import ATTACKS, KINDS, LESSER_VIOLATIONS, VIOLENCE
 from analysis.answers.ranking import COST, FIRST_POINT, WORTHWHILE, Ranking
-from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.quantities import QUANTITIES
 from analysis.estimation.verdicts import is_change
 from analysis.results.quantity_results import QuantityResults
@@ -92,9 +91,8 @@ class RankingAnswer(UsualAnswer):
 
 
 def table_numbers(table: MainTable, experiment: Experiment) -> Iterator[NumberRow]:
-    """Yield the numbers in all columns of a main table, and those of any ranges."""
-    for column in table.columns:
-        baseline = column.baseline if column.baseline in (UKRAINE_ALONE, MONITORING_ONLY) else ""
-        yield from level_rows(experiment.factorial(column.quantity, baseline))
+    """Yield the levels of a main table's quantities, and the numbers of any ranges."""
+    for key, baseline, _ in table.listed_quantities:
+        yield from level_rows(experiment.factorial(key, baseline))
     if ranking := main_ranking(table):
         yield from ranking.numbers()

@@ -12,7 +12,7 @@ from analysis.estimation.outcome_estimates import OutcomeEstimates
 from analysis.estimation.point_columns import joined
 from analysis.estimation.quantities import HEADLINE, QUANTITIES
 from analysis.estimation.quantity_estimates import estimate
-from analysis.estimation.study_tables import headline_view, typed_arms
+from analysis.estimation.study_tables import headline_view, incentives_of
 from analysis.formats.table_files import csv_text
 from analysis.results.sections.effect_sections import build_sections
 
@@ -22,7 +22,7 @@ def estimate_effects(*given: Any, **named: Any) -> pd.DataFrame:
 
 
 def headline_table(runs, parameters):
-    own, *others = (each.violator for each in typed_arms(runs, None))
+    own, *others = incentives_of(runs, None)
     tables = {name: EstimateTable(runs, parameters, violator=name) for name in others}
     return joined(headline_view({own: EstimateTable(runs, parameters), **tables}))
 

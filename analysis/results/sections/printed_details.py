@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
-from analysis.answers.main_table import MainTable, QuantityColumn
+from analysis.answers.main_table import MainTable
 from analysis.answers.study_facts import TableLine
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.quantities import CHOICES, NO_ATTACK, OPTIONS, QUIET
@@ -15,6 +16,14 @@ from analysis.sensitivity.harm import ENDINGS
 from environment.support.formatting import between, filled, fixed, format_percent, format_points
 
 MOST_MARKERS = 8
+
+
+class QuantityColumn(NamedTuple):
+    """A column of numbers: its heading, and the quantity and any baseline that select its estimates."""
+
+    head: str
+    quantity: str
+    baseline: str = ""
 
 
 def detail_tables(answer: MainTable) -> Iterator[str]:
@@ -89,7 +98,7 @@ def harm_tables(uncertainty: Uncertainty) -> Iterator[str]:
 
 def _table(answer: MainTable, title: str, note: str, columns: Sequence[QuantityColumn]) -> Iterator[str]:
     def has_estimate(line: TableLine, column: QuantityColumn) -> bool:
-        return answer.estimate(line, column).is_known
+        return answer.row(line, column.quantity, column.baseline).is_known
 
     shown = [column for column in columns if any(has_estimate(line, column) for line in answer.lines)]
     lines = [line for line in answer.lines if any(has_estimate(line, column) for column in shown)]
@@ -101,7 +110,7 @@ def _table(answer: MainTable, title: str, note: str, columns: Sequence[QuantityC
 
 
 def _cell(answer: MainTable, line: TableLine, column: QuantityColumn) -> str:
-    row = answer.estimate(line, column)
+    row = answer.row(line, column.quantity, column.baseline)
     digits = 1 if column.baseline else 0
     if not row.is_known:
         return "-"

@@ -5,7 +5,6 @@ import pytest
 
 import ceasefire
 from analysis.estimation.estimate_table import UKRAINE_ALONE
-from analysis.results.range_results import ranges_table
 from analysis.wording.setting_words import setting_label, setting_name
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.running import configured
@@ -75,8 +74,8 @@ def test_a_folder_with_ranges_is_extended_replayed_and_reported(tmp_path, monkey
     unranked = ceasefire.Results(folder).what_matters()
     assert not unranked.effects and unranked.answer().warnings[-1] in text
     printed(*words, "--runs", "400", "--resume")
-    said = ranges_table(ceasefire.Results(folder).wording).iloc[0]
-    assert said["setting"] == "truce.unmeant" and said["clear"] and said["change"] < -0.3
+    said = ceasefire.Results(folder).what_matters().summary().iloc[0]
+    assert said.name == "truce.unmeant" and said["clear"] and said["change"] < -0.3
     assert (pd.read_csv(folder / "answer.csv")["estimate"] - 100 * said["change"]).abs().min() < 1e-4
     results = ceasefire.Results(folder)
     stored = results.runs.query("arm == 'full'").set_index("replication")["violence"]
