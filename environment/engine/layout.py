@@ -338,6 +338,7 @@ def _state_dtype(sectors: int, states: int, tables: Tables, reset: frozenset[str
         ("jammed", "i8", (sectors,)),
         ("week", "i8", (7,)),
         ("ring", "i8", (sectors, RING)),
+        ("breach_times", "i8", (2, RING)),
         ("willing", "i8", (states,)),
         ("fighters", "i8", (states,)),  # parallel to `willing`: 1 if the state sends combat forces
         ("unknown", "i8"),
@@ -395,7 +396,7 @@ def _declared_state(
     for prefix, kind in started:
         for field in _fields_with_defaults(kind):
             blank[f"{prefix}{field.name}"] = _default(field)
-    blank["ring"] = blank["ending"] = -1
+    blank["ring"] = blank["breach_times"] = blank["ending"] = -1
     return blank.dtype, np.frombuffer(blank.tobytes().rstrip(b"\0"), np.uint8)
 
 

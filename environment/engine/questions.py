@@ -32,6 +32,7 @@ from environment.rules.draws import HOUR
 from environment.rules.monitoring import is_repeated
 from environment.rules.slow import crisis_after_day
 from environment.state import (
+    CONFIRMED,
     FREE,
     SEEN,
     WAITING,
@@ -219,6 +220,19 @@ def _would_count(world: WorldRecord, state: StateRecord, slot: int, sector: int)
 
 
 @compiled
+def _last_hour_to_repeat(world: WorldRecord, state: StateRecord, side: int, slot: int) -> float:
+    """Return the hour up to which confirming the violation in a slot would make a side's breaches repeated (R12).
+
+    It is negative if too few came before, or if the violation has been counted already.
+    """
+    earliest_time = state.breach_times[side, world.repeated_breaches - 2]
+    is_counted = state.v_level[slot] > 0 and state.i_status[slot] == CONFIRMED and state.i_active[slot]
+    if earliest_time < 0 or is_counted:
+        return -1.0
+    return (earliest_time + world.repeated_window) / HOUR
+
+
+@compiled
 def _fill_situation(
     world: WorldRecord, state: StateRecord, side: int, sector: int, level: int, value: float, u: float
 ) -> None:
@@ -234,6 +248,8 @@ def _fill_situation(
     seen.clock = (state.now - state.c_clock[case]) / HOUR if is_open else seen.age
     seen.confirmed = is_open
     state.leaders[side].worst_level = state.c_worst_level[case] if is_open else 0
+    state.leaders[side].is_repeated_case = is_open and state.c_repeated[case] != 0
+    state.leaders[side].repeats_until = _last_hour_to_repeat(world, state, side, slot)
     for k in range(MAX_TIERS):
         seen.tiers[k] = tier_status(world, state, case, k) if is_open else COMING
         if state.leaders[side].has_doctrine and seen.tiers[k] == CAME:

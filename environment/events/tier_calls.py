@@ -12,7 +12,7 @@ from environment.events.evidence_record import case_evidence
 from environment.events.responses import JUDGED, call_tier, miss_deadline, reschedule_halt
 from environment.log import Event
 from environment.parties import DECLINE
-from environment.rules.tiers import is_severe_enough, tier_time, trigger_holds
+from environment.rules.tiers import awaits_repetition, is_severe_enough, tier_time, trigger_holds
 from environment.state import ATTACK, OPENED, WAITING, force_arrived, tier_in_force
 
 TIER = int(EventKind.TIER)
@@ -82,6 +82,10 @@ def _is_triggered(
     """Return whether the hostilities in a case meet a tier's trigger, and reach its lowest level."""
     trigger = world.k_trigger[k]
     if not trigger_holds(trigger, is_active, level):
+        return False
+    if awaits_repetition(
+        world.k_needs_repetition[k] != 0, state.c_repeated[case] != 0, state.c_worst_level[case]
+    ):
         return False
     return is_severe_enough(trigger, world.k_lowest_level[k], level, state.c_worst_level[case])
 

@@ -35,8 +35,9 @@ KEY_DESCRIPTIONS = {
     "attribution.posterior_threshold": "probability of the perpetrator's identity at which a breach is confirmed",
     "breach.materiality": "lowest assessed severity, in one sector over 24 hours, that counts as a breach",
     "breach.counts": "whether any sufficiently severe incident is a breach, or only repeated incidents are",
-    "breach.repeated_count": "number of incidents that make a breach, if only repeated incidents count",
-    "breach.repeated_days": "period within which incidents count as repeated",
+    "breach.repeated_count": "number of incidents that make a breach, if only repeated incidents count; "
+    "also of breaches that activate a tier with the trigger repeated",
+    "breach.repeated_days": "period within which incidents or breaches count as repeated",
     "clock.starts": "whether response times are counted from the breach or from its verification",
     "case.scope": "whether a case (the proceedings against a breach) covers one sector or the whole line",
     "case.quiet_hours": "time without hostilities after which a case is closed",
@@ -146,6 +147,14 @@ def _attribution(framework: Framework) -> str:
 
 
 def _breach(framework: Framework) -> str:
+    if not framework.waits_for_repetition:
+        return _what_counts(framework)
+    count, days = framework.breach.repeated_count.value, _counted(framework.breach.repeated_days.value, "day")
+    repetition = f"A side's breaches are repeated once {count} are confirmed within {days}, in any sectors."
+    return f"{_what_counts(framework)} {repetition}"
+
+
+def _what_counts(framework: Framework) -> str:
     breach = framework.breach
     severity = exact(breach.materiality.value)
     event = f"severity in one sector over 24 hours is assessed at {severity} or more on a scale from 0 to 1"

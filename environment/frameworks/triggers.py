@@ -30,6 +30,8 @@ class TriggerType(NamedTuple):
         The clause that states it as a setting. ``{tier}`` names the tier.
     waiting
         The sentence for a tier that has not been called. ``{opens}`` is its opening time.
+    needs_repetition
+        Whether anything less than a major attack opens the tier only if the breaches are repeated.
     """
 
     ongoing: bool
@@ -39,6 +41,7 @@ class TriggerType(NamedTuple):
     choice: str
     setting: str
     waiting: str
+    needs_repetition: bool = False
 
 
 TRIGGER_TYPES: Mapping[str, TriggerType] = MappingProxyType(
@@ -69,6 +72,16 @@ TRIGGER_TYPES: Mapping[str, TriggerType] = MappingProxyType(
             choice="it is a major attack",
             setting="only a major attack activates {tier}",
             waiting="Called if there is a major attack after {opens}.",
+        ),
+        "repeated": TriggerType(
+            ongoing=False,
+            lowest_level=MILDEST,
+            noun="repeated breaches",
+            clause="Once repeated breaches or a major attack are confirmed",
+            choice="violations are repeated, or it is a major attack",
+            setting="only repeated breaches or a major attack activate {tier}",
+            waiting="Called once repeated breaches or a major attack are verified.",
+            needs_repetition=True,
         ),
     }
 )

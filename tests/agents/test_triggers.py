@@ -27,7 +27,9 @@ from tests.support.scripted_runs import (
 )
 
 LEVELS = range(1, 6)
-EVERY_RULE = [(trigger, lowest) for trigger in TRIGGER_TYPES for lowest in (None, *LEVELS)]
+AT_FIRST_BREACH = [name for name, each in TRIGGER_TYPES.items() if not each.needs_repetition]
+"""The triggers that are tested here. ``test_repeated_trigger.py`` has the other."""
+EVERY_RULE = [(trigger, lowest) for trigger in AT_FIRST_BREACH for lowest in (None, *LEVELS)]
 
 
 def second_tier(trigger, lowest, **others):

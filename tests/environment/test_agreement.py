@@ -24,6 +24,7 @@ from tests.support.agreement import (
 from tests.support.command_line import printed
 from tests.support.configurations import (
     FIRST_OF_14,
+    FIRST_OF_15,
     WITH_DEFAULT_RULES,
     WITH_REPUTATION,
     Configuration,
@@ -54,7 +55,7 @@ def _describe(found: list[agreement.Difference]) -> str:
     return "\n".join(str(item) for item in found[:5])
 
 
-@pytest.mark.parametrize("first", [COUNT, FIRST_OF_14])
+@pytest.mark.parametrize("first", [COUNT, FIRST_OF_14, FIRST_OF_15])
 def test_both_engines_agree_on_drawn_configurations(first):
     report = checked(range(first, first + FEW), run_mesa, run_compiled, set())
     assert report.differences == [], _describe(report.differences)
@@ -62,7 +63,7 @@ def test_both_engines_agree_on_drawn_configurations(first):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("first", [0, FIRST_OF_14])
+@pytest.mark.parametrize("first", [0, FIRST_OF_14, FIRST_OF_15])
 def test_both_engines_agree_on_many_configurations(first):
     report = agreement.checked_in_parallel(first, LONG, workers=2)
     assert report.differences == [], _describe(report.differences)

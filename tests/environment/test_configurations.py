@@ -10,6 +10,7 @@ from environment.frameworks import framework as frameworks
 from experiments.settings.scenario import resolve, shipped
 from tests.support.configurations import (
     FIRST_OF_14,
+    FIRST_OF_15,
     MEMBERS,
     PROFILES,
     WITH_REPUTATION,
@@ -28,7 +29,8 @@ FIRST = range(0, COUNT, MEMBERS)
 @pytest.fixture(scope="module")
 def drawn():
     of_14 = [FIRST_OF_14 + number for number in FIRST]
-    return [configuration(number) for number in (*FIRST, *WITH_REPUTATION[::MEMBERS], *of_14)]
+    of_15 = [FIRST_OF_15 + number for number in FIRST[:100]]
+    return [configuration(number) for number in (*FIRST, *WITH_REPUTATION[::MEMBERS], *of_14, *of_15)]
 
 
 @pytest.mark.slow

@@ -23,6 +23,13 @@ SWITCHES = {"response.by_measure": 1, "verification.updates_cases": 1}
 COALITION = [state.iso3 for state in tables.states() if state.group == "coalition"]
 BASES = ("multi-tier", "multi-tier", "delegated-command", "forward-tripwire", "ad-hoc", "collective-defence")
 NO_FORESIGHT = {"payoff.peace_ends": 0}
+NO_BREACH = {
+    "opportunities.russia_per_day": 0,
+    "opportunities.ukraine_per_day": 0,
+    "background.russia_per_day": 0,
+    "background.ukraine_per_day": 0,
+    "false_alarm.per_year": 0,
+}
 TIRELESS = {"cohesion.fatigue": 0, "response.effort_fatigue": 0}
 FIXED_STANCE = {"us.changes_per_year": 0, "us.returns_per_year": 0}
 

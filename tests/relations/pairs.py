@@ -49,6 +49,9 @@ INTERPOLATED_DUE = Excuse(
     "Asking Ukraine beside the partners shifts this interpolation",
     {"response.doubt": 0, "response.severity": 0},
 )
+FEAR_OF_THE_PROMISED_FORCE = Excuse(
+    "A state fears the risk of the whole force that was promised", {"response.war_fear": 0}
+)
 EXCUSES = (
     SOLIDARITY,
     RESTRAINT,
@@ -61,6 +64,7 @@ EXCUSES = (
     SECOND_CALLS,
     CHANGING_WILL,
     INTERPOLATED_DUE,
+    FEAR_OF_THE_PROMISED_FORCE,
 )
 
 EMPTY = "support_suspension"

@@ -10,6 +10,7 @@ import shlex
 import sys
 import tempfile
 from collections.abc import Iterable, Mapping
+from contextlib import nullcontext
 from dataclasses import replace
 from functools import cache, lru_cache
 from pathlib import Path
@@ -28,6 +29,7 @@ from experiments.settings.scenario import OF_REPUTATION, Scenario, resolve
 from experiments.versioning.earlier_versions import earlier_version, later_parameters
 from tests.support.dice import Dice
 from tests.support.drawn_frameworks import Clauses, bounds, changed, generated, patches, shipped_values, text
+from tests.support.next_rules import rules_of_15
 
 MEMBERS = 4
 """Configurations that share a scenario."""
@@ -36,6 +38,7 @@ GROUPS, SINGLES, POLICIES, WHAT_IFS, LATER_RULES, SETS, OPTIONS, MENDED, FORECAS
     2,
     *range(38, 47),
 )
+FIFTEEN = 47
 """What an address is for."""
 OF_POLICY = ("doctrine.", "conduct.", "scale.")
 """Key prefixes of the settings that only some scenarios get, because a doctrine overrides the states' own rule."""
@@ -63,6 +66,8 @@ WITH_REPUTATION = [
 """The first configurations that can have them."""
 FIRST_OF_14 = 1_000_000
 """The first configuration of model version 14. Those before it select version 13, and keep their fingerprints."""
+FIRST_OF_15 = 2_000_000
+"""The first configuration with the rules of model version 15."""
 
 PROFILES: dict[str, tuple[float, dict[str, tuple[Any, ...]]]] = {
     "busy": (0.5, {
@@ -281,8 +286,12 @@ def _group(index: int) -> _Group:
     has_forecasts = settings.get("response.by_measure", scenario != "reduced")
     if index >= FIRST_WITH_REPUTATION and index % 3 == 1 and has_forecasts:
         settings |= _reputation(index)
-    if index >= FIRST_OF_14 // MEMBERS:
-        settings |= _of_version_14(index, days, settings)
+    if index >= FIRST_OF_15 // MEMBERS:
+        settings |= _of_version_15(
+            index, days, settings, shipped_values(framework) if clauses is None else clauses
+        )
+    elif index >= FIRST_OF_14 // MEMBERS:
+        settings |= {"model_version": 14} | _of_version_14(index, days, settings)
     else:
         settings["model_version"] = 13
     if index < FIRST_WITH_DEFAULT_RULES:
@@ -306,14 +315,35 @@ def _reputation(index: int) -> dict[str, Any]:
 
 
 def _of_version_14(index: int, days: float, others: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the setting of model version 14, often with a late US signature or a reputation from earlier truces."""
+    """Return settings for the rules of model version 14: often a late US signature or an earlier reputation."""
     dice = Dice(FOURTEEN, index)
-    found: dict[str, Any] = {"model_version": 14}
+    found: dict[str, Any] = {}
     if dice.chance(0.4):
         found |= {key: _later_setting(dice, key, index) for key in CARRIED_REPUTATION}
     if dice.chance(0.4) and others.get("state.USA.takes_part", 1):
         found["us_signature_day"] = dice.whole(1, 2 * min(int(days), 400))
         found["state.USA.reliability"] = dice.pick([0.3, 0.9, 1.0])
+    return found
+
+
+def _of_version_15(
+    index: int, days: float, others: Mapping[str, Any], clauses: Mapping[str, Any]
+) -> dict[str, Any]:
+    """Return settings that switch on the rules of model version 15 and bring them into play."""
+    dice = Dice(FIFTEEN, index)
+    found = _of_version_14(index, days, others) | {"response.by_measure": 1}
+    found[LATER_WAR] = _later_setting(dice, LATER_WAR, index)
+    if dice.chance(0.3):
+        found |= {key: dice.pick(values) for key, values in FOR_SWITCH["tripwire.in_war"].items()}
+        found |= {
+            "troops": dice.pick([1000, 60_000, 300_000]),
+            "abrogation.war_value": dice.pick([30.0, 1000.0]),
+        }
+    for tier in frameworks.TIER_KEYS:
+        if f"{tier}.trigger" in clauses and dice.chance(0.4):
+            found[f"framework.{tier}.trigger"] = "repeated"
+    if dice.chance(0.5):
+        found |= {"framework.breach.repeated_count": 2, "framework.breach.repeated_days": 30.0}
     return found
 
 
@@ -430,7 +460,8 @@ def scenario_of(given: Configuration) -> Scenario:
     BadInput
         The configuration is not valid.
     """
-    return _resolved(given.number // MEMBERS)
+    with rules_of_15() if given.number >= FIRST_OF_15 else nullcontext():
+        return _resolved(given.number // MEMBERS)
 
 
 @lru_cache(maxsize=2)
@@ -452,8 +483,8 @@ def chosen_values(given: Configuration) -> dict[str, Any]:
 def wanted_values() -> Iterable[tuple[str, Any]]:
     """Yield the key-value pairs that the configurations must cover: bounds, defaults and all choices."""
     for key, spec in schema().items():
-        if key != LATER_WAR:
-            yield from ((key, value) for value in spec.choices or (spec.min, spec.max, spec.value))
+        for value in spec.choices or (spec.min, spec.max, spec.value):
+            yield key, value
     for key, leaf in frameworks.schema().items():
         if leaf.kind in (int, float):
             yield from ((f"framework.{key}", value) for value in bounds(key, leaf))

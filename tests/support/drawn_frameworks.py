@@ -85,6 +85,8 @@ def _value(dice: Dice, key: str, clauses: Clauses) -> Any:
         return dice.chance(0.5)
     if field == "decision":
         return dice.pick((*leaf.choices, "quorum"))
+    if field == "trigger":  # `configurations` adds the other, so that earlier draws stay
+        return dice.pick([name for name in leaf.choices if name != "repeated"])
     if leaf.choices:
         return dice.pick(leaf.choices)
     if key == "entry.days" and dice.chance(0.5):

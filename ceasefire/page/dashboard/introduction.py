@@ -7,7 +7,7 @@ from html import escape
 from environment.data import tables
 from environment.engine.compiled_scenario import World
 from environment.frameworks.framework import Tier, caveats
-from environment.frameworks.triggers import AT_LEAST
+from environment.frameworks.triggers import AT_LEAST, MAJOR_ATTACK
 from environment.model import CeasefireModel
 from environment.support.formatting import counted
 
@@ -36,9 +36,12 @@ def _occasion(tier: Tier) -> str:
         time = f"From {counted(tier.opens_hours.value, 'hour', spec='g')}"
     else:
         time = f"Within {counted(tier.deadline_hours.value, 'hour', spec='g')}"
+    conditions = [time]
     if tier.responds_from in AT_LEAST:
-        return f"{time}, in {AT_LEAST[tier.responds_from]}"
-    return time
+        conditions.append(f"in {AT_LEAST[tier.responds_from]}")
+    if tier.trigger_type.needs_repetition and tier.responds_from < MAJOR_ATTACK:
+        conditions.append("after repeated breaches or in a major attack")
+    return ", ".join(conditions)
 
 
 def _decision(tier: Tier, world: World) -> str:
