@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import pandas as pd
 
 from agents.reasoning.policy import COMING, THERE
-from ceasefire.solvers.exact.chain import CaseState, Review, UnitState
+from ceasefire.solvers.exact.chain import Branch, CaseState, Review, UnitState
 from ceasefire.solvers.exact.joint import Side
 from environment.state import CONFIRMED, DROPPED, SEEN, VERIFYING
 
@@ -87,12 +87,15 @@ def _tiers(side: Side, case: CaseState) -> str:
 def _moves(side: Side) -> Iterator[tuple[object, ...]]:
     for number, pair in enumerate(side.space.ticks):
         for answer, branches in zip(("", "halted"), pair, strict=True):
-            for b in branches:
-                yield (number, "tick", answer, b.chance, _calls(b.before), _calls(b.after), *b[2:3], *b[4:])
+            yield from ((number, "tick", answer, *_cells(branch)) for branch in branches)
     for number, answers in enumerate(side.space.answers):
         for answer, branches in zip(("stop", "go on", "climb"), answers, strict=True):
-            for b in branches:
-                yield (number, "review", answer, b.chance, _calls(b.before), _calls(b.after), *b[2:3], *b[4:])
+            yield from ((number, "review", answer, *_cells(branch)) for branch in branches)
+
+
+def _cells(branch: Branch[int]) -> tuple[object, ...]:
+    calls = _calls(branch.before), _calls(branch.after)
+    return branch.chance, *calls, branch.wears, branch.utility, branch.survives, branch.cost, branch.to
 
 
 def _calls(calls: tuple[tuple[int, int, int], ...]) -> str:
