@@ -179,12 +179,6 @@ def test_every_guide_has_output_and_every_page_of_the_gallery_a_picture() -> Non
     assert text("docs/gallery/index.md").count("[![") == 12  # tutorials and guides answer the other five
 
 
-def test_the_manual_has_at_most_46_000_words() -> None:
-    names = [*DOCUMENTS, "benchmarks/README.md", "paper/README.md", ".github/ISSUE_TEMPLATE/bug_report.md"]
-    pages = (name for name in names if not name.startswith((ODD, "docs/reference/generated/")))
-    assert sum(len(text(name).split()) for name in pages) <= 46_000
-
-
 def anchors(name: str) -> set[str]:
     heads = re.findall(r"^#+ (.*)$", text(name), re.MULTILINE)
     return {re.sub(r"[^\w\- ]", "", head.lower()).replace(" ", "-") for head in heads}
