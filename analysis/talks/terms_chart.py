@@ -39,6 +39,8 @@ KEY_LINE = 0.66
 """The height of a line of a legend, in rows."""
 TITLE_LINE = 0.9
 KEY_LETTERS = 48
+NARROW_LETTERS = 50
+"""The letters that a case and an entry of the legend have together in a narrow chart."""
 REMARK_LETTERS = 50
 CASE_LETTERS = 26
 LEAST_LABELLED = 0.035
@@ -63,14 +65,14 @@ class Segment(NamedTuple):
     ink: str = BLACK
 
 
-def _segment(share: OptionShare) -> Segment:
+def _segment(share: OptionShare, key_letters: int) -> Segment:
     """Colour an option by its rank among all options of its issue, so that it looks the same in every chart."""
     if share.option is None:
         return Segment(share, share.label, NO_DEAL_COLOUR)
     ranked = sorted(share.issue.options, key=advantage_to_russia, reverse=True)
     position = 1 - ranked.index(share.option) / (len(ranked) - 1)
     side = ENDS_OF_SCALE.get(position, "")
-    key = textwrap.fill(share.label + side, KEY_LETTERS)
+    key = textwrap.fill(share.label + side, key_letters)
     colour = to_hex(FROM_UKRAINE_TO_RUSSIA(position))
     return Segment(share, key, colour, "white" if position >= DARK else BLACK)
 
@@ -79,10 +81,10 @@ class _Panel:
     """The bars of one issue, below its legend. Heights are in rows."""
 
     def __init__(
-        self, terms: Terms, issue: Issue, places: Sequence[Place], remark: str, columns: int
+        self, terms: Terms, issue: Issue, places: Sequence[Place], remark: str, columns: int, key_letters: int
     ) -> None:
         self.issue = issue
-        self.segments = [_segment(share) for share in terms.shown_shares(issue)]
+        self.segments = [_segment(share, key_letters) for share in terms.shown_shares(issue)]
         self.columns = columns
         lines = [segment.key.count("\n") + 1 for segment in self.segments]
         per_column = math.ceil(len(lines) / columns)
@@ -162,6 +164,12 @@ class _Panel:
         axes.legend_ = None
 
 
+def _case_letters(terms: Terms) -> int:
+    """Return the width of the labels to the left of the bars."""
+    labels = terms.layout.factors[terms.leading_pair.factor].labels if terms.leading_pair else ()
+    return min(max(map(len, labels), default=0), CASE_LETTERS)
+
+
 def plot_terms(
     ax: Axes | None, terms: Terms, issues: Sequence[Issue], places: Sequence[Place], words: ChartWords
 ) -> Axes:
@@ -172,7 +180,8 @@ def plot_terms(
     width = WIDTH if title else COLUMN_WIDTH
     is_narrow = width < NARROW
     columns = 1 if is_narrow or has_differences else 2
-    panels = [_Panel(terms, issue, places, remarks.get(issue.name, ""), columns) for issue in issues]
+    letters = NARROW_LETTERS - _case_letters(terms) if is_narrow else KEY_LETTERS
+    panels = [_Panel(terms, issue, places, remarks.get(issue.name, ""), columns, letters) for issue in issues]
     rows = sum(panel.height for panel in panels)
     font = 6.5 if is_narrow else 8
     beside = DifferencePanel(differences, font, CASE_LETTERS)
