@@ -18,7 +18,7 @@ def exhibit_text(exhibit: Exhibit, everything: bool = False) -> str:
     blocks = [
         filled(exhibit.question),
         _parts_text(exhibit.above()),
-        *(aligned(heads, rows) for heads, *rows in exhibit.tables),
+        *(aligned(heads, rows, limit=text_width()) for heads, *rows in exhibit.tables),
         _parts_text(exhibit.below()),
         story_text(exhibit.story),
         "\n".join(map(_line_text, exhibit.advice)),

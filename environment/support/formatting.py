@@ -245,6 +245,7 @@ def aligned(
     align: str = "",
     layout: str = "plain",
     widths: Sequence[int | None] | None = None,
+    limit: int | None = None,
 ) -> str:
     """Lay out formatted cells in columns, and return the table as text.
 
@@ -256,18 +257,21 @@ def aligned(
         A ``tabulate`` format, such as "plain", "simple", "github" or "pipe".
     widths
         The width in characters at which each column wraps.
+    limit
+        The width that a printed table must fit. By default it is that of any terminal.
     """
     from tabulate import tabulate
 
     if layout in ("plain", "simple"):  # the layouts that are printed
-        heads, *rows = _fitted([[printable(str(cell)) for cell in row] for row in (heads, *rows)])
+        cells = [[printable(str(cell)) for cell in row] for row in (heads, *rows)]
+        heads, *rows = _fitted(cells, limit or terminal_width())
     sides = ["right" if letter == "r" else "left" for letter in align] if align and rows else None
     return tabulate(rows, heads, layout, disable_numparse=True, colalign=sides, maxcolwidths=widths)
 
 
-def _fitted(table: list[list[str]]) -> list[list[str]]:
-    """Wrap the widest columns of a table, whose first row is its head, at spaces until it fits the terminal."""
-    limit, columns = terminal_width(), [*zip_longest(*table, fillvalue="")]
+def _fitted(table: list[list[str]], limit: int | None) -> list[list[str]]:
+    """Wrap the widest columns of a table, whose first row is its head, at spaces until it fits a limit."""
+    columns = [*zip_longest(*table, fillvalue="")]
     if limit is None:
         return table
 
