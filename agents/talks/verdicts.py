@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from typing import NamedTuple
 
 import numpy as np
 
 from agents.talks.preferences import REFUSED, Floats
-from environment.talks.packages import PARTIES, Space, issues, red_lines
+from environment.talks.packages import PARTIES, RedLine, Space, issues, red_lines
 
 
 class Verdict(NamedTuple):
@@ -34,17 +35,16 @@ class Verdict(NamedTuple):
     red_lines: tuple[str, ...]
 
 
-def verdict(space: Space, gains: Floats, place: int, party: int) -> Verdict:
+def verdict(space: Space, gains: Floats, place: int, party: int, firm: Collection[RedLine] = ()) -> Verdict:
     """Return a party's verdict on the package at `place`, given its gain over war from every package.
 
     Its objection is the issue of the smallest single change that would win its signature. If no single change would,
     it is a red line that the party refuses to cross, or else the issue on which a change would help most.
+    A red line that every package crosses is named only if it is among the `firm` ones.
     """
-    lines = (
-        line.when for line in red_lines() if line.party == PARTIES[party] and not line.only_if_negotiated
-    )
-    avoidable = [when for when in lines if not space.has(when).all()]
-    crossed = tuple(dict.fromkeys(issue for when in avoidable if space.has(when)[place] for issue in when))
+    lines = (line for line in red_lines() if line.party == PARTIES[party] and not line.only_if_negotiated)
+    named = [line.when for line in lines if line in firm or not space.has(line.when).all()]
+    crossed = tuple(dict.fromkeys(issue for when in named if space.has(when)[place] for issue in when))
     differs = space.choices != space.choices[place]
     neighbours = np.flatnonzero(differs.sum(axis=1) == 1)
     if gains[place] >= 0.0 or not len(neighbours):

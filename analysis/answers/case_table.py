@@ -13,6 +13,8 @@ from analysis.estimation.factorial import Effect, Factorial, Place
 from analysis.estimation.reported import NOTHING, Estimate
 from analysis.estimation.verdicts import Difference
 
+GUARANTEE_KEYS = {"framework", "talks.given_framework"}
+
 
 class TableCase(NamedTuple):
     """A design point or, if it has an `arm`, one of its baselines."""
@@ -28,7 +30,8 @@ class TableCase(NamedTuple):
 class CaseTable:
     """The cases in which a quantity is shown. The design decides the reference row, and never the results.
 
-    Without factors, the reference is the baseline that is asked for, or else the nearest.
+    Without factors, the reference is the baseline that is asked for, or else the nearest. Guarantees in talks are
+    compared with Ukraine alone.
     """
 
     def __init__(self, experiment: Experiment, factorial: Factorial, baseline: str = "") -> None:
@@ -52,10 +55,30 @@ class CaseTable:
         """Return the baselines with which a design point can be compared, the nearest first."""
         if self._asked_baseline:
             return [self._asked_baseline]
+        if self._facts.study.kind == "talks":
+            return self._arms_of_talks(place)
         arms = [arm for arm, levels in self.factorial.baselines.items() if levels[place].is_known]
         if MONITORING_ONLY in arms and not self._has_partners(place):
             return [arm for arm in arms if arm != UKRAINE_ALONE]
         return arms
+
+    def _arms_of_talks(self, place: Place) -> list[str]:
+        """Return the nearest baseline that talks were run with. Unlike a count, a chance of 0 is worth showing."""
+        selection = self.factorial.measure.selection
+        if selection.baseline or selection.arm:
+            return []
+        arms = (UKRAINE_ALONE, MONITORING_ONLY)
+        return [arm for arm in arms if TableCase(place, arm).level(self.factorial).is_known][:1]
+
+    @cached_property
+    def compares_guarantees(self) -> bool:
+        """Whether these are talks that differ only in their guarantee, and so share their runs of Ukraine alone."""
+        if self._facts.study.kind != "talks" or len(self._factors) != 1:
+            return False
+        [factor], study = self._factors, self._facts.study
+        keys = {key for bundle in study.named.get(factor.key, {}).values() for key in bundle} or {factor.key}
+        has_reference = self.arms_at(self.start) == [UKRAINE_ALONE] and not factor.has_reference
+        return bool(keys & GUARANTEE_KEYS) and has_reference and self.factorial.shares_baseline(UKRAINE_ALONE)
 
     def _has_partners(self, place: Place) -> bool:
         cell = self.factorial.layout.cells[place]
@@ -69,7 +92,7 @@ class CaseTable:
     @cached_property
     def reference(self) -> TableCase:
         """The case from which all differences are measured."""
-        if len(self.factorial.known) == 1 and self.baselines:
+        if (len(self.factorial.known) == 1 or self.compares_guarantees) and self.baselines:
             return self.baselines[0]
         return TableCase(self.start)
 
@@ -80,7 +103,12 @@ class CaseTable:
             return f"{case.arm} ({self.label(TableCase(case.place))})" if len(set(levels)) > 1 else case.arm
         if not self._factors:
             return self.factorial.measure.selection.arm or self.subject(case.place).strip("“”")
-        return ", ".join(factor.name(level) for factor, level in zip(self._factors, case.place, strict=True))
+        pairs = zip(self._factors, case.place, strict=True)
+        return ", ".join(self._facts.case_name(factor.key, factor.name(level)) for factor, level in pairs)
+
+    def quoted_subject(self, place: Place) -> str:
+        """Return the `subject` or, among guarantees, the name that the table has."""
+        return self._factors[0].quoted_name(place[0]) if self.compares_guarantees else self.subject(place)
 
     def subject(self, place: Place) -> str:
         """Return the framework of a design point."""
@@ -151,7 +179,7 @@ class CaseTable:
     def _is_listed(self, place: Place) -> bool:
         """Return whether `change_rows` has the difference of a design point from the reference."""
         if self.reference.arm:
-            return True
+            return not self.compares_guarantees
         changed = [index for index, level in enumerate(place) if level != self.start[index]]
         if len(changed) != 1 or changed[0] not in self._effects_at_start:
             return False

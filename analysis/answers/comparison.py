@@ -17,10 +17,12 @@ from analysis.answers.exhibit_table import ExhibitTable, Row, StackedTable
 from analysis.answers.other_outcomes import CasePair, OtherOutcomes, has_other_outcomes, largest_movements
 from analysis.answers.patterns import AVERAGED, Pattern, change_line
 from analysis.answers.stated_effects import MOST_LINES, stated_effects
+from analysis.answers.talks_outcomes import HEADS, talks_columns
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.estimation.factorial import Effect, Factorial, Place, evenly_chosen
+from analysis.estimation.factorial import Effect, Factor, Factorial, Place, evenly_chosen
 from analysis.estimation.quantities import RELATIVE_QUANTITIES
 from analysis.estimation.quantity_names import PROCEDURES
+from analysis.estimation.talks_quantities import LASTING
 from analysis.estimation.verdicts import Difference
 from analysis.wording.notes import COST_NOTE, Note, Rank
 from analysis.wording.number_format import NumberFormat
@@ -29,8 +31,9 @@ from environment.support.formatting import listed
 
 MOST_ROWS = 40
 """The most design points in a table. A note says how to get the others."""
-RESPONSE = "the response"
-"""The setting whose values are a baseline and a framework."""
+RESPONSE, GUARANTEE = "the response", "the guarantee"
+"""The setting whose values are a baseline and a framework, for cease-fires and for talks."""
+WHICH_GUARANTEE = "Which guarantee gives a peace that is signed and lasts?"
 RATES = "Rates count only while a cease-fire lasts."
 
 
@@ -57,11 +60,14 @@ class Comparison:
     @cached_property
     def effects(self) -> list[Effect]:
         """The comparisons that the result states, the leading one first."""
-        return stated_effects(self.factorial)
+        effects = stated_effects(self.factorial)
+        return effects[:1] if self.cases.reference.arm else effects
 
     @cached_property
     def leading_difference(self) -> Difference | None:
         """The difference that the first line judges; None if it gives only a level."""
+        if self.cases.reference.arm:
+            return self.cases.difference(TableCase(self._stated_places[0]))
         if self.shared_effect:
             return self.shared_effect.difference
         if self.effects:
@@ -75,9 +81,10 @@ class Comparison:
         for effect in self.effects:
             if effect.turn is not None:
                 apart += [(effect.means[effect.turn], level) for level in effect.levels]
-        start, reference = self.cases.start, self.cases.reference
-        if reference.arm and self.cases.over_baseline(TableCase(start), reference.arm).is_change:
-            apart.append((reference.level(self.factorial).value, self.factorial.known[start]))
+        reference = self.cases.reference
+        for place in self._stated_places if reference.arm else ():
+            if self.cases.over_baseline(TableCase(place), reference.arm).is_change:
+                apart.append((reference.level(self.factorial).value, self.factorial.known[place]))
         return NumberFormat.of(self._measure.unit, self.factorial.known.values(), apart)
 
     @property
@@ -100,7 +107,8 @@ class Comparison:
     @cached_property
     def _change_lines(self) -> list[str]:
         if self.cases.reference.arm:
-            return [self.response_line(self.cases.start, self.numbers)]
+            lines = [self.response_line(place, self.numbers) for place in self._stated_places]
+            return [*lines, *(self._effect_line(effect, self.numbers) for effect in self.effects)]
         if not self.effects:
             return [self._level_line()]
         lines = [self._effect_line(effect, self.numbers) for effect in self.effects]
@@ -109,6 +117,13 @@ class Comparison:
             talks = {"talks": f"the {self._shared.count:,} that agree in both cases"}
             return [self._effect_line(effect, numbers, talks), *lines]
         return lines
+
+    @cached_property
+    def _stated_places(self) -> list[Place]:
+        """The cases that the result compares with a baseline: of several guarantees, the best and the worst."""
+        known = self.factorial.known
+        ranked = sorted(known, key=known.__getitem__, reverse=self._measure.better != "lower")
+        return list(dict.fromkeys([ranked[0], ranked[-1]]))
 
     def _effect_line(
         self, effect: Effect, numbers: NumberFormat, further: Mapping[str, str] | None = None
@@ -135,14 +150,17 @@ class Comparison:
     def _values_at(self, place: Place) -> dict[str, str]:
         """Return the value of each factor but the framework at a design point, by its label."""
         pairs = zip(self._factors, place, strict=True)
-        return {factor.heading: factor.name(level) for factor, level in pairs if factor.key != "framework"}
+        return {factor.heading: factor.name(level) for factor, level in pairs if not self._is_subject(factor)}
+
+    def _is_subject(self, factor: Factor) -> bool:
+        return factor.key == "framework" or self.cases.compares_guarantees
 
     def response_line(self, place: Place, numbers: NumberFormat) -> str:
         """Return the line on the change from the nearest baseline to the framework, at one design point."""
         arm = self.cases.arms_at(place)[0]
         return change_line(
-            setting=RESPONSE,
-            values=(arm, self._measure.selection.arm or self.cases.subject(place)),
+            setting=self._response,
+            values=(arm, self._measure.selection.arm or self.cases.quoted_subject(place)),
             quantity=self.factorial.selecting(arm="").measure.noun,
             levels=(TableCase(place, arm).level(self.factorial).value, self.factorial.known[place]),
             difference=self.cases.over_baseline(TableCase(place), arm),
@@ -188,8 +206,18 @@ class Comparison:
         return pattern.line(value=value, level=self.numbers.with_unit(extreme))
 
     @property
+    def _is_talks(self) -> bool:
+        return self._facts.study.kind == "talks"
+
+    @property
+    def _response(self) -> str:
+        return GUARANTEE if self._is_talks else RESPONSE
+
+    @property
     def _nearest_arm(self) -> str:
-        return MONITORING_ONLY if self._facts.study.kind == "talks" else UKRAINE_ALONE
+        """Ukraine alone, unless these are talks that were run without it."""
+        lacks_it = self._is_talks and not self._facts.study.ukraine_alone
+        return MONITORING_ONLY if lacks_it else UKRAINE_ALONE
 
     @property
     def _is_baseline_worth_stating(self) -> bool:
@@ -197,7 +225,7 @@ class Comparison:
         arm, quantity = self._nearest_arm, self._measure.quantity
         if self.cases.reference.arm or arm not in self.cases.arms_at(self.cases.start):
             return False
-        is_comparable = (self._measure.better or arm == MONITORING_ONLY) and quantity.key not in PROCEDURES
+        is_comparable = (self._measure.better or self._is_talks) and quantity.key not in PROCEDURES
         levels = {self.numbers.level(level) for level in self.factorial.selecting(arm=arm).known.values()}
         return bool(is_comparable) and not quantity.selected_by and len(levels) == 1
 
@@ -243,6 +271,8 @@ class Comparison:
     def table(self) -> ExhibitTable:
         """The table. If it has no differences, its levels have an interval instead."""
         cases = [*self._shown_points, *self.cases.baselines]
+        if self._is_talks and self.cases.reference.arm:
+            cases.sort(key=lambda case: case != self.cases.reference)
         table = ExhibitTable(
             case_head=", ".join(factor.heading for factor in self._factors) or "case",
             level_head=self._measure.label if self._measure.unit == "%" else self._measure.axis,
@@ -251,16 +281,23 @@ class Comparison:
             further=self.others.columns(cases),
             has_ranges=self._facts.shows_sets,
         )
+        if self._is_talks:
+            table = self._with_outcomes_of_talks(table, cases)
         if len(self.factorial.known) > 1 or self.cases.baselines:
             return table
         return replace(table, only_level=self.factorial.estimates[self.cases.start])
 
+    def _with_outcomes_of_talks(self, table: ExhibitTable, cases: Sequence[TableCase]) -> ExhibitTable:
+        selection = self._measure.selection
+        asked = "" if selection.baseline else selection.key
+        leading, further = talks_columns(self._experiment, asked, cases)
+        return replace(table, level_head=HEADS.get(asked, table.level_head), leading=leading, further=further)
+
     @cached_property
     def pairs(self) -> list[CasePair]:
         """The pairs of cases that the result compares and, with one factor, each other row with the reference."""
-        start, reference = self.cases.start, self.cases.reference
-        if reference.arm:
-            return [CasePair([start], [start], baseline=reference.arm)]
+        if arm := self.cases.reference.arm:
+            return [CasePair([place], [place], baseline=arm) for place in self._stated_places]
         pairs = [CasePair.of(effect, self._where(effect)) for effect in self.effects]
         if len(self._factors) == 1 and self.effects:
             effect = self.effects[0]
@@ -337,11 +374,10 @@ class Comparison:
     def _moved_baseline_notes(self) -> list[str]:
         """Return a note on each clear change that the varied settings make in the nearest baseline too."""
         selection = self._measure.selection
-        is_talks = self._facts.study.kind == "talks"
         if (
             selection.arm
             or self.cases.reference.arm
-            or not (is_talks or has_other_outcomes(self._experiment))
+            or not (self._is_talks or has_other_outcomes(self._experiment))
         ):
             return []
         arm = selection.baseline or self._nearest_arm
@@ -360,15 +396,18 @@ class Comparison:
     def by_factors(self) -> str:
         """The end of the title: ", by" and the settings that vary; empty if none does."""
         if self.cases.reference.arm:
-            return f", by {RESPONSE}"
+            return f", by {self._response}"
         return f", by {listed([factor.noun for factor in self._factors])}" if self._factors else ""
 
     def exhibit(self, table: ExhibitTable | None = None) -> Exhibit:
         """Return the exhibit, whose title names the quantity and the settings. A `table` replaces its own."""
+        question = capital(f"{self.asked.measure.noun}{self.by_factors}")
+        if self.cases.compares_guarantees and self._measure.selection.key == LASTING:
+            question = WHICH_GUARANTEE
         exhibit = exhibit_of(
             self._experiment,
             self.asked,
-            question=capital(f"{self.asked.measure.noun}{self.by_factors}"),
+            question=question,
             results=self.results,
             table=table or self.table,
             also=self.others.lines(),

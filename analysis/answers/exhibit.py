@@ -46,6 +46,8 @@ class Exhibit:
         Whatever can void the result.
     heads, rows : sequence
         The table (`analysis.answers.exhibit_table`). A heading may contain a line break.
+    further_tables : sequence
+        Any tables below it, each with its headings as its first row.
     also : sequence of str
         Other outcomes that clearly change, the worse first.
     rests_on : sequence of str
@@ -73,6 +75,7 @@ class Exhibit:
     warnings: Sequence[str] = ()
     heads: Sequence[str] = ()
     rows: Sequence[Sequence[str]] = ()
+    further_tables: Sequence[Sequence[Sequence[str]]] = ()
     also: Sequence[str] = ()
     rests_on: Sequence[str] = ()
     given: Sequence[str] = ()
@@ -110,7 +113,7 @@ class Exhibit:
     @property
     def tables(self) -> list[Sequence[Sequence[str]]]:
         """The tables that have rows, each with its headings as its first row."""
-        return [[self.heads, *self.rows]] if self.rows else []
+        return [[self.heads, *self.rows], *self.further_tables] if self.rows else []
 
     def text(self, everything: bool = False) -> str:
         """Return the exhibit as plain text, followed by its story and advice and, with `everything`, its method."""

@@ -78,7 +78,9 @@ class ExhibitTable:
     cases
         The rows.
     further
-        At most two more columns.
+        The columns after the differences: at most two, or three for talks.
+    leading
+        Any columns before the levels, which only talks have.
     has_ranges
         Whether the runs have enough parameter sets for 90% ranges.
     difference_head
@@ -92,6 +94,7 @@ class ExhibitTable:
     numbers: NumberFormat
     cases: Sequence[Row]
     further: Sequence[Column] = ()
+    leading: Sequence[Column] = ()
     has_ranges: bool = True
     difference_head: str = ""
     only_level: Estimate | None = None
@@ -133,7 +136,10 @@ class ExhibitTable:
     @property
     def heads(self) -> list[str]:
         """The headings, with line breaks."""
-        heads = [filled(self.case_head, CASE_LETTERS)]
+        heads = [
+            filled(self.case_head, CASE_LETTERS),
+            *(filled(each.head, HEAD_LETTERS) for each in self.leading),
+        ]
         if self.level_head:
             head = filled(self.level_head, HEAD_LETTERS)
             has_bracket = self.only_level and self.bracket is not Bracket.NONE
@@ -179,7 +185,7 @@ class ExhibitTable:
         """The cells of each row."""
         rows = []
         for position, row in enumerate(self.cases):
-            cells = [row.label]
+            cells = [row.label, *(column.cells[position] for column in self.leading)]
             if self.level_head:
                 cells.append(self.level_cell(row))
             if self._differences:

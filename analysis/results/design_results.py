@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, Self
 
 import tomli_w
 
-from analysis.answers.choice_exhibit import CONSENT, ChoiceAnswer, ChoiceExhibit
+from analysis.answers.choice_exhibit import ChoiceAnswer, ChoiceExhibit
 from analysis.answers.choice_options import ReportedOptions
 from analysis.answers.reproduction import STUDY_FILE, Reproduction
 from analysis.estimation.choice_over_sets import ChoiceOverSets
@@ -21,6 +21,7 @@ from analysis.results.study_results import Results
 from analysis.storage.assumption_runs import FEWEST_SETS
 from analysis.storage.results_folder import ResultsFolder
 from analysis.wording.notes import ADVICE, Note
+from environment.errors import BadInput
 from environment.frameworks.framework import Framework, to_mapping
 from environment.support.platforms import shell_join
 from experiments.designs.option_studies import design_again, single_option
@@ -38,7 +39,7 @@ if TYPE_CHECKING:
     from analysis.results.plots.quantity_chart import ChartKind
 
 CHOICE_STUDY, BEST_FRAMEWORK = "choice.toml", "best.toml"
-ASK_THE_TALKS = "ceasefire sweep --vary talks.pressure=0,0.2,0.4 --quantity agreed_deployment"
+ASK_THE_TALKS = ("--quantity", "lasting_agreement")
 
 
 class DesignResult(Results):
@@ -113,10 +114,25 @@ class DesignResult(Results):
             advice.append(
                 Note(f"To study the choice, add --vary or --set to: {again}", topic=ADVICE, command=again)
             )
-        if CONSENT in exhibit.caveats:
-            text = "The talks know only the built-in guarantees. To see which force the sides would agree on, run:"
-            advice.append(Note(f"{text} {ASK_THE_TALKS}", topic=ADVICE, command=ASK_THE_TALKS))
+            advice += self._talks_advice(again)
         return replace(exhibit, advice=advice)
+
+    def _talks_advice(self, again: str) -> list[Note]:
+        """Return the command that takes the choice to the talks; none if they do not accept its settings."""
+        from experiments.talks.setting import refuse_package_settings, settings_of
+
+        assert self._found.choice is not None
+        try:
+            [setting] = settings_of(
+                single_option(self.study, self._found.choice).model_copy(update={"days": None})
+            )
+            refuse_package_settings(setting)
+        except BadInput:
+            return []
+        command = f"{again} {shell_join(ASK_THE_TALKS)}"
+        return [
+            Note(f"To see whether it would be signed and last, run: {command}", topic=ADVICE, command=command)
+        ]
 
     def answer(self) -> ChoiceExhibit:
         """Return the choice, the frontier, and what each term adds."""

@@ -234,6 +234,8 @@ class ResultsFolder(OpenedFiles):
         return self._read_baselines()
 
     def _read_baselines(self, *more: str) -> pd.DataFrame:
+        if self.study.kind == "talks":
+            return self.load(within=BASELINES)
         varied = {*self.study.varied()}  # hundreds in a sampled study, and not needed here
         return self.load(
             [name for name in run_columns(self.study, *more) if name not in varied], within=BASELINES

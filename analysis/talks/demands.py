@@ -149,7 +149,9 @@ class Demands:
         if not self.meeting.replies:
             return ""
         reply, _ = self.meeting.replies[-1]
-        return package_sentence(package_words(int(self.space.codes[reply.package])))
+        return package_sentence(
+            package_words(int(self.space.codes[reply.package])), self.space.guarantee_title
+        )
 
     def notes(self) -> list[str]:
         """Return the sentences that explain the marks and the unit of a picture."""

@@ -13,9 +13,9 @@ import mesa  # noqa: F401 - first, since it searches all modules that are loaded
 from analysis.results.exports.call import records_call
 from analysis.results.talks.one_negotiation import Negotiation
 from ceasefire.api.errors import names_arguments
-from ceasefire.api.inputs import merged_settings, name_or_path
+from ceasefire.api.inputs import FrameworkLike, framework_source, merged_settings, name_or_path
 from ceasefire.api.running import Execution, check_outcomes, results_folder
-from environment.errors import BadInput, nearest
+from environment.errors import BadInput, CeasefireError, nearest
 from environment.frameworks.names import PLAN
 from environment.support.formatting import counted
 from environment.support.plain_values import plain_arguments, whole_number
@@ -41,7 +41,7 @@ CEASEFIRE_SECONDS = 0.009
 """The same for one cease-fire that values a package."""
 LONG_SWEEP = 1000
 """The number of negotiations from which a sweep suggests how to save time."""
-OF_ALL_ATTEMPTS = {"ever_agreed", "agreement_survival"}
+OF_ALL_ATTEMPTS = {"ever_agreed", "agreement_survival", "talks_ground_lost", "days_at_war"}
 """The quantities that depend on more than the first attempt at talks."""
 
 __all__ = ["Negotiation", "TalksSweep", "talks"]
@@ -54,6 +54,7 @@ def talks(
     scenario: str | Path = "baseline",
     settings: Mapping[str, Any] | None = None,
     *,
+    framework: FrameworkLike = "plan",
     without_guarantees: bool = False,
     days: float | None = None,
     seed: int = 1,
@@ -77,6 +78,8 @@ def talks(
     settings : mapping, optional
         Parameters of the talks and of the cease-fires by key, such as ``{"talks.protocol": "alternating"}``.
         The value of ``talks.russia`` or ``talks.ukraine`` may be your own subclass of `Negotiator`.
+    framework : str, Path or Framework, default "plan"
+        The given guarantee: a built-in name, a TOML file or an object. Settings ``framework.*`` change its clauses.
     without_guarantees : bool
         Negotiate with no guarantee, whether given or on the table.
     days : float, optional
@@ -110,10 +113,14 @@ def talks(
     """
     engine = _checked_engine(engine)
     seed, replication = whole_number("seed", seed, 64), whole_number("replication", replication)
-    framework = WITHOUT_GUARANTEE if without_guarantees else PLAN
+    source = framework_source(framework)
+    if without_guarantees and source != PLAN:
+        raise BadInput("framework", getattr(source, "name", source), "none in talks without guarantees")
     given = with_negotiators(merged_settings(settings, keywords, scenario, TALKS_DAYS), {})
     refuse_two_names(given, days, TALKS_DAYS)
-    setting = resolve_talks(framework, name_or_path("scenario", scenario), given, days)
+    setting = resolve_talks(
+        WITHOUT_GUARANTEE if without_guarantees else source, name_or_path("scenario", scenario), given, days
+    )
     refuse_package_settings(setting)
     load_classes([setting.values])  # refuses a faulty class before the packages are valued
     warm()
@@ -145,7 +152,11 @@ class TalksSweep:
         study = _checked_study(study)
         self._threads = checked_workers(execution.workers, execution.cluster)
         self._folder = results_folder(execution.out, study, execution.resume)
-        self._study = resumed_study(study, self._folder) if execution.resume else study
+        self._study = (
+            _with_stored_baselines(resumed_study(study, self._folder), self._folder)
+            if execution.resume
+            else study
+        )
         self._design = design_of(self._study)
         self._settings = cast("list[Setting]", [group.scenario for group in self._design.groups])
         for setting in self._settings:
@@ -155,14 +166,11 @@ class TalksSweep:
     @contextmanager
     def simulating(self) -> Iterator[TalksResults]:
         """Value the packages, store the missing negotiations and yield their results, while the folder is locked."""
-        from analysis.results.talks.experiment import framework_warnings
         from analysis.results.talks.study_results import TalksResults
         from analysis.storage.results_folder import open_unchecked
         from experiments.sweep import locked_sweep
 
         execution, negotiations = self._execution, self._design.size()
-        for warning in framework_warnings(self._study):
-            announce(f"Warning: {warning}")
         warm()
         if negotiations >= LONG_SWEEP and _has_needless_attempts(self._study, self._settings):
             announce(
@@ -198,9 +206,10 @@ def _checked_engine(engine: str | None) -> str:
 def _checked_study(study: Study) -> Study:
     """Return a study whose quantities have the names of the talks; raise `BadInput` if talks cannot run it."""
     from analysis.estimation.talks_quantities import talks_quantity
-    from analysis.results.talks.study_results import talks_baseline
 
-    talks_baseline(study.baseline)
+    if study.is_what_if:
+        allowed = "a comparison of cease-fires; for talks, use ceasefire sweep with --vary"
+        raise BadInput("--change" if study.changes else "--assumptions", "given", allowed)
     if study.precision:
         raise BadInput(
             "--precision", study.precision, "no value, because a study of talks has a fixed number of runs"
@@ -216,6 +225,20 @@ def _checked_study(study: Study) -> Study:
             update={"also": (*map(talks_quantity, study.answer.also),)}
         )
     return study.model_copy(update=changes)
+
+
+def _with_stored_baselines(study: Study, folder: Path) -> Study:
+    """Return a study with the baselines of the folder that it resumes, unless its answer asks for Ukraine alone."""
+    from analysis.estimation.estimate_table import UKRAINE_ALONE
+    from experiments.designs.study import stored_study
+
+    try:
+        stored = stored_study(folder)
+    except (OSError, CeasefireError):  # resuming starts a missing folder, and reports a damaged one
+        return study
+    if study.baseline == UKRAINE_ALONE or study.framework != stored.framework:
+        return study
+    return study.model_copy(update={"ukraine_alone": stored.ukraine_alone})
 
 
 def _has_needless_attempts(study: Study, settings: Sequence[Setting]) -> bool:
@@ -245,7 +268,8 @@ def _simulate_package_values(settings: Sequence[Setting], negotiations: int, thr
             f"worth.runs, {_processor_time(runs * CEASEFIRE_SECONDS)}), then {job}. A setting that changes "
             "what a cease-fire is worth needs a valuation for each value, which is kept for later sweeps"
         )
-        if any(int(setting.values["talks.truces"]) > 1 for setting, _ in missing.values()):
+        later_talks = ("talks.truces", "talks.meetings")
+        if any(all(int(setting.values[key]) > 1 for key in later_talks) for setting, _ in missing.values()):
             job += ". Talks after a failed cease-fire may need more; talks.truces=1 avoids them"
     origin = origins.pop() if len(origins) == 1 else "partly precomputed"
     announce(f"this sweep of talks consists of {job}. Opening package values are {origin}")

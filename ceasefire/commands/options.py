@@ -342,3 +342,16 @@ class Options:
     quantity: str | Sequence[str] | None = None
     baseline: str | None = None
     question: str | None = None
+
+
+def parse_limits(pairs: Sequence[str]) -> dict[str, str] | None:
+    """Return the values of ``--limit`` by quantity; None if there are none."""
+    from environment.errors import BadInput
+
+    limits: dict[str, str] = {}
+    for pair in pairs:
+        name, equals, value = pair.partition("=")
+        if not equals or name.endswith(("<", ">")) or name.strip() in limits:
+            raise BadInput("--limit", pair, "QUANTITY=VALUE, once for each quantity, such as war_risk=1%")
+        limits[name.strip()] = value
+    return limits or None

@@ -40,11 +40,11 @@ def print_details(result: Result, everything: bool, sections: Sequence[str] = SW
         _print_others(result)
 
 
-def runs_of(result: Any) -> WithRuns | None:
-    """Return the results that have the runs behind an answer; None for talks, which have no table of runs."""
-    if isinstance(result, Results | ChangeResults):
-        return result
-    return None if result.study.kind == "talks" else Results.from_folder(result.source)
+def runs_of(result: Any) -> WithRuns:
+    """Return the results that have the runs behind an answer."""
+    has_runs = isinstance(result, Results | ChangeResults) or result.study.kind == "talks"
+    runs: WithRuns = result if has_runs else Results.from_folder(result.source)
+    return runs
 
 
 def _print_others(results: Any) -> None:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping, Sequence
+from typing import Any
 
 from experiments.storage.export_folder import ExportKind
 from packaging_support.deferred import deferred
@@ -19,7 +19,7 @@ with deferred(*DEFERRED_MODULES):
     from analysis.talks.answer import assumption_notes, setting_warnings
     from analysis.talks.negotiation import about
     from ceasefire.api.talks import Negotiation, talks
-    from ceasefire.commands.options import figure_names
+    from ceasefire.commands.options import figure_names, parse_limits
     from ceasefire.commands.output import Output
     from ceasefire.commands.stopping import stoppable
     from environment.errors import BadInput
@@ -28,11 +28,9 @@ with deferred(*DEFERRED_MODULES):
     from experiments.settings.explaining import explain_parameters, meanings_of
     from experiments.talks.setting import explained
 
-if TYPE_CHECKING:
-    pass
-
 
 def talks_command(
+    framework: str,
     scenario: str,
     settings: Mapping[str, Any],
     seed: int,
@@ -48,6 +46,7 @@ def talks_command(
     rounds: bool = False,
     package: str | None = None,
     runs: int | None = None,
+    limits: Sequence[str] = (),
 ) -> None:
     """Simulate one negotiation and print it. The arguments are the options of ``ceasefire talks``."""
     if explain is not None:
@@ -65,8 +64,11 @@ def talks_command(
         }
         for flag in filter(others.get, others):
             raise BadInput(flag, "given", "nothing with --package, which simulates no negotiation")
-        _print_package(package, scenario, settings, out, form, seed=seed, **{"runs": runs} if runs else {})
+        options = {"framework": framework, "limit": parse_limits(limits), "seed": seed}
+        _print_package(package, scenario, settings, out, form, **options, **{"runs": runs} if runs else {})
         return
+    if limits:
+        raise BadInput("--limit", limits[0], "--limit only with --package best")
     if runs is not None:
         raise BadInput(
             "--runs", runs, "--runs only with --package; for many negotiations, use ceasefire sweep"
@@ -76,6 +78,7 @@ def talks_command(
         result = talks(
             scenario,
             settings,
+            framework=framework,
             without_guarantees=without_guarantees,
             days=days,
             seed=seed,
@@ -93,13 +96,13 @@ def talks_command(
 
 
 def _print_package(
-    package: str, scenario: str, settings: Mapping[str, Any], out: str | None, form: str, **sample: Any
+    package: str, scenario: str, settings: Mapping[str, Any], out: str | None, form: str, **options: Any
 ) -> None:
     from ceasefire.api.packages import evaluate_package
 
     output = Output(form, out, figure_names("package"))
     with stoppable(lambda: "Cease-fires simulated so far are kept; the same command resumes"):
-        result = evaluate_package(package, scenario, settings, **sample)
+        result = evaluate_package(package, scenario, settings, **options)
     output.write(result.figure_files, ExportKind("package"))
     place = f"The figure is in {output.folder}." if output.folder else "Add --out DIR to write a figure."
     output.show(result.to_dict, lambda: f"{result}\n\n{place}")

@@ -21,11 +21,12 @@ from analysis.estimation.residuals import RESIDUAL_COLUMNS
 from environment.errors import BadInput, nearest
 from environment.support.formatting import listed
 from environment.talks.packages import Space, code_of, issue_of
+from environment.talks.parameters import FLEXIBLE
 from experiments.designs.study import DEFAULT_SEED
 from experiments.settings.scenario import Scenario
 from experiments.talks import terms
 from experiments.talks.engine import worth_of
-from experiments.talks.one_package import FLEXIBLE, calibrated_runs
+from experiments.talks.one_package import calibrated_runs
 from experiments.talks.setting import Setting, resolve_talks
 from experiments.uncertainty.parameter_sets import COLUMN
 from experiments.versioning import earlier_versions

@@ -38,7 +38,7 @@ TOPICS = {
     "Halting and endings": "halting tripwire war endings",
     "Treaties and earlier cease-fires": "troops army army_exponent scale carried",
     "Parameter sets": "sets",
-    "Negotiations": "talks worth forecast table",
+    "Negotiations": "russia_position talks worth forecast table",
     "Stakes in negotiations": "weight stakes red_line",
 }
 """The groups of parameters on each page. A key's group is its first part; other groups share a last page."""

@@ -283,13 +283,15 @@ def _roll_call(answers: list[EventRecord], call: Call) -> str:
     return _line(answers[0], "; ".join(parts))
 
 
-def every_event(rows: Iterable[Row]) -> Iterator[tuple[EventRecord, str]]:
-    """Yield each event of a log as a dictionary, together with its line of text."""
+def every_event(rows: Iterable[Row], guarantee_title: str = "") -> Iterator[tuple[EventRecord, str]]:
+    """Yield each event of a log as a dictionary, together with its line of text. Talks may name their guarantee."""
     retelling = Retelling()
     began = 0.0  # hour at which the current cease-fire took effect; later than 0 after talks
     for event in map(record, rows):
         if event["event"] == "ceasefire_begins":
             began = event["t"]
+        if guarantee_title and "package" in event:
+            event["guarantee_title"] = guarantee_title
         if "round" in event and event["event"] != "agreement":
             event = retelling.changed(event)
         yield event, _line(event, DESCRIPTIONS[event["event"]](event | {"began": began}))

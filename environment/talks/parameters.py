@@ -22,6 +22,9 @@ DRAWN = (
 """The parameters that each run samples from their ranges. An entry that ends with a dot is a key prefix."""
 LARGEST_STAKE = 1000.0
 """A generous bound on the value of any option, in war-years."""
+POSITION = "russia_position"
+FLEXIBLE: Mapping[str, Value] = {"talks.red_lines": "cost", "weight.russia.aims": 0.0}
+"""The settings for which ``russia_position=flexible`` stands. A firm Russia has their defaults."""
 
 
 @cache
@@ -88,7 +91,16 @@ def values(settings: Mapping[str, Any], where: str | None = None) -> dict[str, V
         if on_the_table and isinstance(value, str) and not value.strip():
             raise BadInput(key, value, allowed(key), where=where)
     given = {key: check(key, value, where, specs) for key, value in settings.items()}
-    return {key: spec.value for key, spec in specs.items()} | given | implied_reading(given, where)
+    return {key: spec.value for key, spec in specs.items()} | with_implied(given, where)
+
+
+def with_implied(settings: Mapping[str, Value], where: str | None = None) -> dict[str, Value]:
+    """Return settings of the talks with those that they imply; raise `BadInput` if they contradict each other."""
+    if POSITION in settings and (twice := sorted(FLEXIBLE.keys() & settings.keys())):
+        allowed = f"either {POSITION} or {twice[0]}, because the first sets the second"
+        raise BadInput(POSITION, settings[POSITION], allowed, where=where)
+    position = FLEXIBLE if settings.get(POSITION) == "flexible" else {}
+    return {**settings, **position, **implied_reading(settings, where)}
 
 
 def implied_reading(settings: Mapping[str, Value], where: str | None = None) -> dict[str, Value]:

@@ -23,14 +23,22 @@ SAID_ALWAYS = ("line", "guarantee")
 """Issues that a package's description always includes, even at their default option."""
 
 
-def package_sentence(package: Mapping[str, str]) -> str:
+def option_label(issue: str, option: str, guarantee_title: str = "") -> str:
+    """Return an option in words. A guarantee that takes the place of an option has its own title."""
+    return (
+        guarantee_title if guarantee_title and issue == "guarantee" else issue_of(issue).option(option).label
+    )
+
+
+def option_phrase(issue: str, option: str, guarantee_title: str = "") -> str:
+    """Return an `option_label` that also identifies its issue."""
+    return PREFIXES.get(issue, "") + option_label(issue, option, guarantee_title)
+
+
+def package_sentence(package: Mapping[str, str], guarantee_title: str = "") -> str:
     """Describe a package in one line: the line, the guarantee, and every other option that is not the default."""
-    parts = []
-    for issue in issues():
-        option = issue.options[issue.place(package[issue.name])]
-        if option is not issue.options[0] or issue.name in SAID_ALWAYS:
-            parts.append(PREFIXES.get(issue.name, "") + option.label)
-    return "; ".join(parts)
+    stated = [each.name for each in issues() if each.place(package[each.name]) or each.name in SAID_ALWAYS]
+    return "; ".join(option_phrase(issue, package[issue], guarantee_title) for issue in stated)
 
 
 def assumed_effects(
@@ -58,7 +66,7 @@ def assumed_effects(
 
 
 def _package(e: EventRecord) -> str:
-    return package_sentence(e["package"])
+    return package_sentence(e["package"], e.get("guarantee_title", ""))
 
 
 def _told(e: EventRecord) -> str:
@@ -82,16 +90,11 @@ class Retelling:
             [] if last is None else [name for name, option in e["package"].items() if last[name] != option]
         )
         if last is None or len(changes) > MOST_CHANGES:
-            return e | {"told": package_sentence(e["package"])}
+            return e | {"told": _package(e)}
         if not changes:
             return e | {"told": "the same again"}
-        told = (f"{_issue(name)}: {_label(name, e['package'][name])}" for name in changes)
+        told = (f"{_issue(name)}: {option_label(name, e['package'][name])}" for name in changes)
         return e | {"told": "as before, but " + "; ".join(told)}
-
-
-def _label(issue: str, option: str) -> str:
-    found = issue_of(issue)
-    return found.options[found.place(option)].label
 
 
 def _answer(e: EventRecord) -> str:

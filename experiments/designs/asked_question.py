@@ -20,6 +20,8 @@ COMPARE, COMPARE_QUESTION = (
     "compare",
     "How many cease-fires last under each framework, and at what risk of direct war?",
 )
+CHOICE, CHOICE_QUESTION = "choice", "How does the chosen option fare?"
+"""The name and the question of the study that a design writes for its choice."""
 LONGEST_QUESTION = 4000
 
 

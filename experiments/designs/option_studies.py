@@ -7,6 +7,7 @@ from typing import Any
 
 from environment.errors import BadInput
 from environment.support.platforms import shell_join
+from experiments.designs.asked_question import CHOICE, CHOICE_QUESTION
 from experiments.designs.assumption_studies import SEED_OFFSET, studies_over_sets
 from experiments.designs.study import Study, default_question, load_study, parse_study, shipped_studies
 from experiments.designs.study_commands import as_options
@@ -89,7 +90,7 @@ def single_option(study: Study, point: int) -> Study:
     framework, settings = study.settings_at(study.row(point))
     kept = {"scenario", "days", "runs", "seed", "fixed_parameters", "files"}
     fields = study.model_dump(include=kept, exclude_none=True, mode="json")
-    fields |= {"name": "choice", "question": "How does the chosen option fare?"}
+    fields |= {"name": CHOICE, "question": CHOICE_QUESTION}
     return parse_study(fields | {"frameworks": [framework], "settings": settings}, study.name)
 
 

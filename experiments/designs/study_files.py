@@ -42,11 +42,8 @@ def with_files(study: Study, base: Path) -> Study:
             files[framework] = frameworks.to_mapping(frameworks.load(path))
     path = _find_file(study.scenario, base, "scenario")
     if study.scenario not in files and is_toml(study.scenario) and path is not None:
-        if study.kind == "talks":  # talks refer to their scenario by path
-            changes["scenario"] = str(path)
-        else:
-            name, values, _ = read_patch(str(path))
-            files[study.scenario] = {"name": name, "set": values}
+        name, values, _ = read_patch(str(path))
+        files[study.scenario] = {"name": name, "set": values}
     changes["settings"] = {key: _resolve_rule_path(value, base) for key, value in study.settings.items()}
     if study.changes:
         changes["changes"] = {key: _resolve_rule_path(value, base) for key, value in study.changes.items()}

@@ -15,7 +15,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from environment.errors import BadInput, notice
-from environment.frameworks.names import UKRAINE_ACTS
+from environment.frameworks.names import OBSERVE_ONLY, PLAN, UKRAINE_ACTS
 from environment.support.file_limits import parse_json
 from experiments.designs.study_model import CHANGE, Study
 from experiments.designs.what_if_changes import changes_of
@@ -99,13 +99,23 @@ def _made_by(provenance: Mapping[str, Any], is_repeatable: bool) -> str:
 
 def migrate_study(stored: Mapping[str, Any]) -> dict[str, Any]:
     """Return the content of a folder's study.toml. Up to model version 7, all runs had fixed parameters."""
-    return {"fixed_parameters": True, **stored}
+    return {"fixed_parameters": True, **_with_simulated_guarantee(stored)}
+
+
+def _with_simulated_guarantee(stored: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a stored study without a framework that its talks ignored, as they did before they had Ukraine alone."""
+    is_ignored = stored.get("kind") == "talks" and "ukraine_alone" not in stored
+    if is_ignored and stored.get("framework") != OBSERVE_ONLY:
+        return {**stored, "framework": PLAN}
+    return dict(stored)
 
 
 def migrate_copied_study(content: Mapping[str, Any], source: str) -> dict[str, Any]:
     """Return the content of any study file. If a folder stored it, it is migrated with a notice."""
-    if not content.keys() >= SPELLED_OUT or "fixed_parameters" in content:
+    if not content.keys() >= SPELLED_OUT:
         return dict(content)
+    if "fixed_parameters" in content:
+        return _with_simulated_guarantee(content) if Path(source).name == "study.toml" else dict(content)
     notice(f"{source} was stored by model version 7 or earlier, so it is run with fixed_parameters = true")
     return migrate_study(content)
 

@@ -15,9 +15,6 @@ from experiments.talks.engine import worth_of
 from experiments.talks.setting import Setting
 from experiments.uncertainty.parameter_sets import COLUMN, set_index
 
-FLEXIBLE = {"talks.red_lines": "cost", "weight.russia.aims": 0}
-"""The settings under which Russia crosses its red lines at a price."""
-
 
 def draws_of(seed: int, replication: int = 0) -> Draw:
     """Return the random numbers of a negotiation, as a function of stream, actor and index."""

@@ -125,6 +125,7 @@ def course_outcomes(setting: Setting, worth: PackageValues, course: Course) -> d
         "ending": str(last.get("ending", "no_truce")),
         "collapses": sum(t.outcomes["ending"] in ("collapse", "abrogation") for t in course.truces),
         "direct_war": float(last.get("ending") == DIRECT_WAR),
+        "talks_war_risk": float(course.truces[0].outcomes["war_risk"]) if agreed and course.truces else 0.0,
         "broken_off_by": {-1: "", RUSSIA: "Russia", UKRAINE: "Ukraine"}[course.broken_off_by],
         "trust": course.trusts[-1] if course.trusts else math.nan,
         "ground_km2": course.front.taken,
@@ -215,6 +216,7 @@ OUTCOMES = (
     "trust",
     "ground_km2",
     "responder_cost",
+    "talks_war_risk",
 )
 """The numeric outcomes of talks. Those that describe an agreement are NaN if none was reached."""
 

@@ -48,8 +48,7 @@ def _read(file: Path) -> ModelRecord:
 def values_of(scenario: Scenario | Setting) -> dict[str, Any]:
     """Return every parameter and clause of a cease-fire's scenario, or of talks, by dotted key."""
     if isinstance(scenario, Setting):
-        ceasefire = resolve(scenario=scenario.scenario, settings=scenario.settings)
-        return values_of(ceasefire) | dict(scenario.values)
+        return values_of(scenario.base) | dict(scenario.values)
     form = scenario.canonical()
     clauses = {
         f"framework.{key}": list(value) if isinstance(value, tuple) else value

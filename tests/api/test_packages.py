@@ -83,8 +83,8 @@ def test_the_command_prints_the_result_of_the_library_and_writes_its_figure(tmp_
 @pytest.mark.parametrize(
     ("survival", "named"),
     [
-        (Estimate(0.8, 0.7, 0.9, p05=0.6, p95=0.95, runs=400), "80% (90% interval 60 to 95)"),
-        (Estimate(0.8, 0.7, 0.9, runs=60), "80% (95% Monte Carlo interval 70 to 90)"),
+        (Estimate(0.8, 0.7, 0.9, p05=0.6, p95=0.95, runs=400), "(90% range) lasts a year 80% (60 to 95)"),
+        (Estimate(0.8, 0.7, 0.9, runs=60), "(95% interval) lasts a year 80% (70 to 90)"),
         (Estimate(0.8, runs=12), "12 runs are too few for an interval"),
     ],
 )
@@ -101,5 +101,5 @@ def test_an_answer_names_only_the_intervals_that_it_has_and_none_of_zero_width(s
         changed="",
     )
     text = " ".join(str(result).split())
-    assert named in text and ("90% interval" in text) == ("90% interval" in named)
-    assert "100% ±24" in text  # Wilson's interval for 12 of 12 begins at 12 / (12 + 1.96²)
+    assert named in text and ("90% range" in text) == ("90% range" in named)
+    assert "100% (76 to 100)" in text  # Wilson's interval for 12 of 12 begins at 12 / (12 + 1.96²)

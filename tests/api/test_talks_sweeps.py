@@ -10,6 +10,7 @@ from analysis.estimation.arms import Arm
 from analysis.estimation.estimators import level
 from analysis.estimation.talks_quantities import TALKS_QUANTITIES
 from analysis.estimation.vocabulary import vocabulary
+from analysis.results.talks.experiment import UNUSED_FRAMEWORK, _framework_warnings
 from analysis.talks.answer import setting_warnings
 from ceasefire.api.running import configured
 from ceasefire.api.talks import _has_needless_attempts, _simulate_package_values
@@ -88,13 +89,13 @@ def test_no_name_of_the_talks_is_also_one_of_cease_fires():
 @pytest.mark.parametrize(
     ("words", "said"),
     [
-        ("compare plan --quantity agreed", "--vary talks.given_framework"),
-        ("compare plan --change talks.pressure=1", "--vary talks.given_framework"),
+        ("compare plan --quantity agreed --assumptions", "use ceasefire sweep with --vary"),
+        ("compare plan --change talks.pressure=1", "sweep"),
         ("run --set talks.pressure=1", "need talks or sweep"),
         ("sweep --vary talks.presure=0,1", "did you mean 'talks.pressure'"),
         ("sweep --vary talks.pressure=0,1 --quantity cost", "a quantity of the talks: agreed"),
         ("sweep --vary reliability=0,1 --quantity agred", "did you mean 'agreed'"),
-        ("sweep --vary talks.pressure=0,1 --baseline ukraine-alone", "only baseline of talks"),
+        ("sweep --vary talks.guarantee=given,negotiated --framework snapback", "negotiate the guarantee"),
     ],
 )
 def test_what_talks_cannot_do_is_refused_before_any_work(words, said, tmp_path):
@@ -290,22 +291,18 @@ def test_an_unused_setting_is_explained_instead_of_listed_as_an_assumption(tourn
     swept = ceasefire.TalksResults(tournament.folder)
     swept._stored.study = swept.study.model_copy(update={"settings": swept.study.settings | unused})
     exhibit = swept.answer()
-    for answer, given in ((one, one.settings), (exhibit, " ".join(exhibit.given))):
-        notes = " ".join(answer.notes)
+    for answer in (one, exhibit):
+        given, notes = " ".join(answer.given), " ".join(answer.notes)
         assert "pressure on Russia" not in given and "no effect, because the pressure on Russia" in notes
         assert "ith only 16 runs" in notes
-    assert "how often talks agree" in one.notes[-1]
+    assert "how often talks agree" in one.advice[-1]
     assert setting_warnings(resolve_talks().values) == []
 
 
-@pytest.mark.slow
-def test_a_framework_that_talks_ignore_is_reported_and_not_described(tournament):
-    swept = ceasefire.TalksResults(tournament.folder)
-    assert "ignore the study's framework" not in " ".join(swept.answer().notes)
-    swept = ceasefire.TalksResults(tournament.folder)
-    swept._stored.study = swept.study.model_copy(update={"framework": "ad-hoc"})
-    assert "ignore the study's framework" in " ".join(swept.answer().notes)
-    assert "ad hoc" not in repr(swept)
+def test_stored_talks_that_varied_a_framework_without_reading_it_are_flagged():
+    stored = parse_study({"kind": "talks", "frameworks": ["plan", "snapback"]}, "study.toml")
+    assert _framework_warnings(stored) == [UNUSED_FRAMEWORK]
+    assert _framework_warnings(configured(stored)) == []
 
 
 @pytest.mark.slow

@@ -205,7 +205,7 @@ def files(folder: Path) -> dict[str, bytes]:
 def test_a_study_of_talks_stores_its_answer_and_one_chart(swept):
     found = files(swept)
     presented = {name for name in found if name.endswith((".csv", ".png", ".svg", ".pdf"))}
-    assert presented == {"answer.csv", "figures/estimates.png"}
+    assert presented == {"answer.csv", "runs.csv", "figures/estimates.png"}
     table = TalksResults(swept).table
     assert joined(table)["value"].tolist() == ["15", "15|50"] and table["runs"].tolist() == [12, 12]
     assert table["agreed"].between(0, 1).all() and (table["agreed_low"] <= table["agreed_high"]).all()
@@ -237,11 +237,11 @@ def test_bytes_do_not_depend_on_workers_and_a_shard_that_is_lost_is_made_again(s
 
 @pytest.mark.slow
 def test_the_replay_command_reproduces_a_stored_negotiation(swept):
-    runs = load(swept)
+    runs = pd.concat([load(swept), load(swept, within="baselines")])
     study = load_study(swept / "study.toml")
     assert study.kind == "talks" and study.varied() == ("table.term",) and study.seed == 5
     design = build_design(study, resolve_talks)
-    assert len(design.groups) == 4
+    assert len(design.groups) == 5
     for group in design.groups:
         mine = runs[(runs["arm"] == group.arm) & (runs["baseline"] == group.baseline)]
         mine = mine[mine["point"] == group.point] if group.point is not None else mine

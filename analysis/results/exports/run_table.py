@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -75,11 +75,25 @@ def run_table(
     value_names
         By factor, names that replace its values.
     """
-    runs = _stored_runs(stored)
+    amounts = (name for name, _ in AMOUNTS.values())
+    outcomes = ["abrogated_by", *SOURCE_COLUMNS, *RESIDUAL_COLUMNS, *amounts, *_own_outcomes(stored)]
+    runs = stored_runs(stored, [PARAMETER_SET, *outcomes, *_sampled_keys(stored)])
+    parts = [_drawn_factors(runs, stored), _draws(runs, stored), _outcomes(runs)]
+    values = pd.concat([*parts, runs.reindex(columns=_own_outcomes(stored))], axis="columns")
+    return in_cases(runs, stored, facts, values, value_names)
+
+
+def in_cases(
+    runs: pd.DataFrame,
+    stored: ResultsFolder,
+    facts: StudyFacts,
+    values: pd.DataFrame,
+    value_names: ValueNames | None = None,
+) -> pd.DataFrame:
+    """Return some `values` of the `stored_runs`, after the columns that name each run's case, and sorted by it."""
     case_of_run, cases = _cases(runs, stored)
     design = _CaseWords(facts, value_names or {}).table(cases).iloc[case_of_run]
-    parts = [design.reset_index(drop=True), _drawn_factors(runs, stored), _draws(runs, stored)]
-    table = pd.concat([*parts, _outcomes(runs), runs.reindex(columns=_own_outcomes(stored))], axis="columns")
+    table = pd.concat([design.reset_index(drop=True), values], axis="columns")
     return table.iloc[np.argsort(case_of_run, kind="stable")].reset_index(drop=True)
 
 
@@ -109,17 +123,9 @@ def _sampled_keys(stored: ResultsFolder) -> list[str]:
     return list(sample.keys)
 
 
-def _stored_runs(stored: ResultsFolder) -> pd.DataFrame:
+def stored_runs(stored: ResultsFolder, wanted: Sequence[str]) -> pd.DataFrame:
     """Read all runs, including failed ones. Those of Ukraine alone list the design ``points`` that they serve."""
-    columns = [
-        *("arm", POINT, "baseline", REPLICATION, PARAMETER_SET, "status", "abrogated_by"),
-        *SOURCE_COLUMNS,
-        *RESIDUAL_COLUMNS,
-        *(name for name, _ in AMOUNTS.values()),
-        *_sampled_keys(stored),
-        *_own_outcomes(stored),
-    ]
-    columns = list(dict.fromkeys(columns))
+    columns = list(dict.fromkeys(["arm", POINT, "baseline", REPLICATION, "status", *wanted]))
     parts = [stored.load(columns)]
     if any(name.startswith(f"{BASELINES}/") for name in stored.entries):
         alone = stored.load(columns, within=BASELINES)

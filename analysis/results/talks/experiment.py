@@ -12,22 +12,34 @@ from analysis.answers.caveats import study_assumptions
 from analysis.answers.study_notes import StudyNotes
 from analysis.answers.without_effect import study_notes
 from analysis.estimation.estimate_table import OWN, EstimateTable
-from analysis.estimation.talks_quantities import AGREED, SURVIVAL, TALKS_QUANTITIES, option_key
+from analysis.estimation.talks_quantities import (
+    AGREED,
+    CEDING_LINES,
+    LASTING,
+    SURVIVAL,
+    TALKS_QUANTITIES,
+    option_key,
+)
 from analysis.results.several_quantities import answer_about
 from analysis.talks.answer import PRESSURE_FROM, WAIVER, pressure_notes, setting_warnings
+from analysis.talks.guarantee_notes import NamedTalks, assumed_effect_notes, guarantee_notes
 from analysis.wording.assumptions import Clauses
 from analysis.wording.labels import framework_subject
 from analysis.wording.limits import failure_notes
-from analysis.wording.notes import CONCESSIONS, Note, Rank, basis
+from analysis.wording.notes import CONCESSIONS, Note, Rank, basis, ranked
+from environment.errors import BadInput
 from environment.frameworks.names import PLAN
 from environment.support.formatting import listed
-from environment.talks.packages import GIVEN_FRAMEWORK, issue_of
-from environment.talks.parameters import implied_reading, schema, values
+from environment.talks.packages import ASSUMED_EFFECTS, GIVEN_FRAMEWORK, issue_of
+from environment.talks.parameters import POSITION, schema, values, with_implied
 from environment.talks.sentences import assumed_effects
+from experiments.designs.asked_question import CHOICE
 from experiments.settings.keys import TALKS_DAYS
 from experiments.settings.scenario import framework_caveats
+from experiments.settings.table import CLAUSE
+from experiments.talks.guarantee import MODIFIED
 from experiments.talks.revaluation import BATCH
-from experiments.talks.setting import WITHOUT_GUARANTEE, guarantees_of, waives_red_line
+from experiments.talks.setting import WITHOUT_GUARANTEE, guarantees_of, settings_of, waives_red_line
 from experiments.versioning.earlier_versions import version_defaults
 from experiments.versioning.identity import SEMANTICS
 
@@ -41,7 +53,7 @@ FIRM_RUSSIA = basis("Russia is assumed to hold its red lines.")
 LEAVES_DONETSK, NO_TROOPS = "leaves all of Donetsk oblast", "hosts no Western troops"
 """The terms that Russia's red lines demand."""
 KEY_TERMS = {
-    LEAVES_DONETSK: ("line", ("zone", "withdrawal")),
+    LEAVES_DONETSK: ("line", CEDING_LINES),
     "keeps the part of Donetsk oblast that it holds": ("line", ("current",)),
     NO_TROOPS: ("deployment", ("none",)),
     "hosts Western troops": ("deployment", ("rear", "forward")),
@@ -56,9 +68,8 @@ VALUATION_ERROR = Note(
     brief="Intervals omit the error of package values.",
 )
 UNUSED_FRAMEWORK = Note(
-    "Talks ignore the study's framework. Set talks.given_framework instead.",
+    "These talks were stored by a release before 3.0, which ignored the framework that each case names.",
     Rank.WARNING,
-    brief="Talks ignore the study's framework.",
 )
 ZONE = ("zone_exists", AGREED)
 """The quantities of the figure ``zone``."""
@@ -81,12 +92,34 @@ class TalksWording(StudyNotes):
 
     def subject(self, point: int) -> str:
         """Return the guarantee of a design point as a sentence names it."""
-        own = self._values[point]
-        if self.study.settings_at(self._grid[point])[0] == WITHOUT_GUARANTEE:
+        own, (framework, settings) = self._values[point], self.study.settings_at(self._grid[point])
+        if framework == WITHOUT_GUARANTEE:
             return framework_subject(WITHOUT_GUARANTEE, self.study)
         if own["talks.guarantee"] == "negotiated":
             return "a negotiable guarantee"
-        return framework_subject(str(own[GIVEN_FRAMEWORK]), self.study)
+        if self.study.name == CHOICE:
+            return "the design's choice"
+        name = framework_subject(str(own[GIVEN_FRAMEWORK]) if framework == PLAN else framework, self.study)
+        from_file = self.study.files.get(self.study.scenario, {}).get("set", {})
+        has_clauses = any(key.startswith(CLAUSE) for key in (*from_file, *settings))
+        return f"{name} {MODIFIED}" if has_clauses else name
+
+    def factor_noun(self, key: str) -> str:
+        """Return a swept parameter as a sentence names it. The framework of talks is their guarantee."""
+        return "the guarantee" if key == "framework" else super().factor_noun(key)
+
+    def case_name(self, key: str, name: str) -> str:
+        """Return the short label of a case, given the `name` of its value of a swept parameter."""
+        return f"{name} Russia" if key == POSITION and not self.is_label(key) else name
+
+    @cached_property
+    def _cases(self) -> list[NamedTalks]:
+        """The talks of each design point; none if a stored study's files or settings can no longer be read."""
+        try:
+            settings = settings_of(self.study)
+        except (BadInput, OSError):
+            return []
+        return [NamedTalks(setting, self.subject(point)) for point, setting in enumerate(settings)]
 
     @cached_property
     def _values(self) -> list[Mapping[str, Any]]:
@@ -95,12 +128,18 @@ class TalksWording(StudyNotes):
     @cached_property
     def caveats(self) -> list[str]:
         """The notes on failed runs, on the settings and on the guarantees, which every answer and chart repeats."""
-        waiver = [WAIVER] if any(map(waives_red_line, self._values)) else []
-        warnings = [*framework_warnings(self.study), *setting_warnings(*self._values), *waiver]
+        waiver = [WAIVER] if any(waives_red_line(case.setting) for case in self._cases) else []
+        warnings = [*_framework_warnings(self.study), *setting_warnings(*self._values), *waiver]
         given = {key for settings in self._point_settings for key in settings}
         on_pressure = pressure_notes(given, *self._values)
         on_guarantees = framework_caveats(guarantees_of(self.study), self.study.model_version())
-        return [*failure_notes(self.failed), *warnings, *on_pressure, *on_guarantees]
+        return [
+            *failure_notes(self.failed),
+            *warnings,
+            *on_pressure,
+            *on_guarantees,
+            *guarantee_notes(self._cases),
+        ]
 
     @cached_property
     def limit_notes(self) -> list[str]:
@@ -109,9 +148,17 @@ class TalksWording(StudyNotes):
 
     def notes_on_quantity(self, key: str) -> list[Note]:
         """Return what terms are assumed to do in the study's model version, if the quantity is survival."""
-        if key != SURVIVAL:
+        if key != SURVIVAL or not any(own[ASSUMED_EFFECTS] for own in self._values):
             return super().notes_on_quantity(key)
         return [*map(basis, assumed_effects(self.study.model_version() or SEMANTICS))]
+
+    def notes_about(self, *quantities: str) -> list[Note]:
+        """Return every note for an answer about some quantities, with those that the columns of its table need."""
+        shows_lasting = (
+            SURVIVAL not in quantities and self.table.get(LASTING, next(iter(self.table.points))).is_known
+        )
+        on_terms = assumed_effect_notes(self._values) if shows_lasting else []
+        return ranked([*super().notes_about(*quantities), *on_terms])
 
     @property
     def assumptions(self) -> list[Note]:
@@ -152,11 +199,11 @@ class TalksWording(StudyNotes):
         return shares
 
 
-def framework_warnings(study: Study) -> list[str]:
-    """Return a warning if a study names a framework, which talks do not read."""
-    if {study.settings_at(row)[0] for row in study.rows()} <= {PLAN, WITHOUT_GUARANTEE}:
-        return []
-    return [UNUSED_FRAMEWORK]
+def _framework_warnings(study: Study) -> list[str]:
+    """Return a warning if a stored study varies the framework, but is from before talks read it."""
+    frameworks = {study.settings_at(row)[0] for row in study.rows()}
+    is_ignored = study.ukraine_alone is None and not frameworks <= {PLAN, WITHOUT_GUARANTEE}
+    return [UNUSED_FRAMEWORK] if is_ignored else []
 
 
 def talks_values(study: Study, row: Mapping[str, Any]) -> dict[str, Any]:
@@ -164,12 +211,14 @@ def talks_values(study: Study, row: Mapping[str, Any]) -> dict[str, Any]:
     given = {key: value for key, value in study.settings_at(row)[1].items() if key in schema()}
     horizon = {} if study.days is None else {TALKS_DAYS: study.days}
     usual = version_defaults(study.model_version(), values({}))
-    return usual | given | horizon | implied_reading(given)
+    return usual | with_implied(given) | horizon
 
 
-def talks_experiment(study: Study, runs: pd.DataFrame, failed: int = 0) -> Experiment:
-    """Return a study of talks with the table of its `runs`, its layout and its notes."""
-    table = EstimateTable(runs, study.varied(), own_outcomes=[*TALKS_QUANTITIES])
+def talks_experiment(
+    study: Study, runs: pd.DataFrame, failed: int = 0, ukraine_alone: pd.DataFrame | None = None
+) -> Experiment:
+    """Return a study of talks with the table of its `runs` and of any baseline, its layout and its notes."""
+    table = EstimateTable(runs, study.varied(), ukraine_alone, own_outcomes=[*TALKS_QUANTITIES])
     grid = study.grid()
     # The time in force does not show the horizon, as it does without talks.
     for number, point in table.points.items():

@@ -18,22 +18,26 @@ from analysis.talks.answer import (
     PRESSURE_FROM,
     acceptance,
     agreement_facts,
-    answer_sentences,
     assumption_notes,
+    effects_of_terms,
+    first_agreement,
     guarantee_groups,
+    outcome_sentences,
     pressure_notes,
     setting_warnings,
     terms_rows,
     troop_groups,
     without_given_guarantee,
 )
+from analysis.talks.guarantee_notes import NamedTalks, guarantee_notes
 from analysis.talks.negotiation import course_lines, zone_error
+from analysis.wording.notes import ADVICE, Note, basis
 from analysis.wording.rests_on import rests_on
-from analysis.wording.setting_words import describe_setup, without_folder
+from analysis.wording.setting_words import setup_lines, without_folder
 from environment.frameworks.names import PLAN
 from environment.log import record
 from environment.outcomes import Outcome
-from environment.talks.parameters import schema
+from environment.talks.parameters import FLEXIBLE, POSITION, schema
 from experiments.talks.course import Course, Meeting
 from experiments.talks.outcomes import course_outcomes
 from experiments.talks.setting import Setting
@@ -44,7 +48,8 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 
-HOW_OFTEN = "To find how often talks agree, run a sweep: ceasefire sweep --vary talks.red_lines=russia,cost"
+SWEEP = "ceasefire sweep --vary russia_position=firm,flexible"
+HOW_OFTEN = Note(f"To find how often talks agree, run a sweep: {SWEEP}", topic=ADVICE, command=SWEEP)
 
 
 @dataclass(frozen=True, repr=False, eq=False)
@@ -166,7 +171,11 @@ class Negotiation(Result):
     def _shares(self) -> dict[str, dict[str, float]]:
         """Return the rows of `summary`. The answer reads them here, so that printing it needs no pandas."""
         first, space = self.course.meetings[0], self.setting.space
-        subject = "the plan" if space.has({"guarantee": (PLAN,)}).any() else "the guarantee"
+        subject = (
+            "the plan"
+            if space.has({"guarantee": (PLAN,)}).any() and not space.guarantee_title
+            else "the guarantee"
+        )
         comparisons = {
             (f"with {subject}", "with monitoring only"): guarantee_groups(space, first, self._control),
             ("with Western troops", "with a guarantee but no troops"): troop_groups(space, first),
@@ -180,37 +189,41 @@ class Negotiation(Result):
         """Return the outcome with the agreed terms or, without an agreement, with the table of `summary`."""
         table = self._shares()
         rows: list[tuple[str, ...]] = [*terms_rows(self.setting.space, self.course)]
-        heads = ["Issue", "Gave way", "Agreed"]
+        heads = ["issue", "gave way", "agreed"]
         if not rows:
-            heads = ["Packages preferred to war", "By Russia", "By Ukraine", "By both, no veto"]
+            heads = ["packages preferred to war", "by Russia", "by Ukraine", "by both, no veto"]
             rows = [(name, *(f"{share:.1%}" for share in row.values())) for name, row in table.items()]
         error = zone_error(self.setting, self.worth, self.course.values)
         given = {
             **self.setting.settings,
             **{key: self.setting.values[key] for key in sorted(self.setting.fixed)},
         }
+        if given.get(POSITION) == "flexible":
+            given = {key: x for key, x in given.items() if key not in FLEXIBLE}
         if self.setting.fixed == schema().keys():  # no parameter is drawn, but the user set only some
             given = {key: x for key, x in given.items() if key not in schema() or x != schema()[key].value}
         unused = {key: reason for key in given if (reason := unused_because(key, self.setting))}
         used = {key: value for key, value in given.items() if key not in unused}
-        return Exhibit(
+        talks = first_agreement(self.course)
+        exhibit = Exhibit(
             question="Do Russia and Ukraine agree on a cease-fire, and on what terms?",
-            results=answer_sentences(
-                self.setting.space, self.course, self._control, self.setting.model_version
-            ),
+            results=outcome_sentences(self.setting.space, self.course, self._control),
             heads=heads,
             rows=rows,
-            given=describe_setup({key: x for key, x in used.items() if key != PRESSURE_FROM}).items,
-        ).with_notes(
+            given=setup_lines({key: x for key, x in used.items() if key != PRESSURE_FROM}, self.setting.name),
+            source=f"One simulated negotiation ({self.identity}), not a forecast. {self.basis}",
+        )
+        return exhibit.with_notes(
             [
                 *(unused_sentence({key: [given[key]]}, reason) for key, reason in unused.items()),
                 *setting_warnings(self.setting.values),
+                *guarantee_notes([NamedTalks.of(self.setting)]),
+                *map(basis, assumption_notes(self.setting)),
+                *map(basis, effects_of_terms(self.setting, talks.agreed) if talks else ()),
                 *pressure_notes(used, self.setting.values),
                 *rests_on(used),
                 f"{table['all']['both']:.1%} of {self.setting.space.size:,} packages suit both sides "
                 f"(Monte Carlo error {100 * error:.1f} percentage points).",
-                *assumption_notes(self.setting),
-                f"{self.basis} One simulated negotiation: {self.identity}.",
                 HOW_OFTEN,
             ],
         )

@@ -16,7 +16,7 @@ from analysis.answers.exhibit import Exhibit
 from analysis.answers.number_rows import PERCENT, POINTS, NumberRow
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.tidy import unpacked
-from analysis.estimation.estimate_table import MONITORING_ONLY
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.event_counts import Count, Ratio
 from analysis.estimation.own_quantity import OwnQuantity
@@ -28,6 +28,7 @@ from analysis.results.quantity_results import QuantityResults
 from analysis.results.question import Answering, Asked, QuantityQuestion
 from analysis.results.result import EstimateRow
 from analysis.results.talks.experiment import talks_experiment
+from analysis.results.talks.run_table import talks_run_table
 from analysis.results.talks.terms_results import TermsResults, is_about_terms, with_options
 from analysis.storage.replays import Replays
 from analysis.storage.results_folder import ResultsFolder, open_results
@@ -126,6 +127,11 @@ class TalksResults(ExperimentResults):
         """The path of the results folder. It is absolute if the path that was typed now leads elsewhere."""
         return self._stored.folder
 
+    @property
+    def source(self) -> ResultsFolder:
+        """The opened results folder."""
+        return self._stored
+
     def _read(self, stored: ResultsFolder) -> None:
         self._stored = stored
         study = stored.study
@@ -133,7 +139,8 @@ class TalksResults(ExperimentResults):
             raise BadInput(
                 "folder", str(self.folder), "the results of a study of talks; use Results for this one"
             )
-        runs, self.failed = stored_talks(stored)
+        runs, failed = stored_talks(stored)
+        self.failed = failed + stored.failed_baselines
         self.table = with_cells(talks_table(runs, study.varied()))
 
     @property
@@ -144,6 +151,23 @@ class TalksResults(ExperimentResults):
     def runs(self) -> pd.DataFrame:
         """The stored negotiations, one per row."""
         return self._stored.load()
+
+    def run_table(self) -> pd.DataFrame:
+        """Return the table of runs.csv: one row for each run, including Ukraine alone and monitoring only.
+
+        Returns
+        -------
+        pandas.DataFrame
+            The ``case`` as the answer names it, the factors, the ``replication``, the ``ending`` of the first talks,
+            each run's amount of the main quantities and of the study's own, and the agreed option of each issue.
+            An amount is missing where the run does not count towards that quantity.
+
+        Examples
+        --------
+        >>> results.run_table()["case"].nunique()
+        6
+        """
+        return talks_run_table(self._stored, self._general.facts)
 
     def summary(self) -> pd.DataFrame:
         """Return how often talks agree and which packages each side accepts, with 95% Monte Carlo intervals.
@@ -189,7 +213,7 @@ class TalksResults(ExperimentResults):
 
     @cached_property
     def _general(self) -> Experiment:
-        experiment = talks_experiment(self.study, self.runs, self.failed)
+        experiment = talks_experiment(self.study, self.runs, self.failed, self._stored.without_partners())
         return experiment._replace(reproduction=self._reproduction, origin=self._origin_note)
 
     def _experiment(self) -> Experiment:
@@ -205,7 +229,11 @@ class TalksResults(ExperimentResults):
                 raise BadInput(name, value, f"none, because {NO_REPLAY}")
         asked = question.quantity
         checked = [*map(_as_quantity, asked)] if isinstance(asked, list | tuple) else _as_quantity(asked)
-        return replace(question, quantity=checked, baseline=talks_baseline(question.baseline))
+        baseline = baseline_named(question.baseline)
+        if baseline == UKRAINE_ALONE and not self.study.ukraine_alone:
+            allowed = f'"{MONITORING_ONLY}", because these talks were run without {UKRAINE_ALONE}'
+            raise BadInput("baseline", question.baseline, allowed)
+        return replace(question, quantity=checked, baseline=baseline)
 
     def _answer_by(
         self, answering: Answering, experiment: Experiment, quantities: Sequence[str], baseline: str
@@ -229,7 +257,7 @@ class TalksResults(ExperimentResults):
             if unit == PERCENT:
                 yield NumberRow(case, quantity, PERCENT, estimate, key=name)
             else:
-                yield NumberRow(case, quantity, POINTS, estimate, "talks without any guarantee", key=name)
+                yield NumberRow(case, quantity, POINTS, estimate, MONITORING_ONLY, key=name)
         yield from answer.numbers()
 
     def _usual_plot(self, ax: Axes | None) -> Axes:
@@ -238,13 +266,6 @@ class TalksResults(ExperimentResults):
     def _reproduction(self, quantity: str = "") -> Reproduction:
         study = self.study.model_copy(update={"quantity": quantity or self.study.quantity})
         return Reproduction.of_study(study, self._stored.provenance)
-
-
-def talks_baseline(name: str) -> str:
-    """Return a baseline as results name it; raise `BadInput` if talks do not have it."""
-    if (baseline := baseline_named(name)) not in ("", MONITORING_ONLY):
-        raise BadInput("baseline", name, f'"{MONITORING_ONLY}", which is the only baseline of talks')
-    return baseline
 
 
 def _as_quantity(asked: Any) -> Asked:

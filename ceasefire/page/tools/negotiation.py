@@ -60,7 +60,7 @@ def talks(data: Mapping[str, Any], progress: Callable[[int, int], None]) -> dict
         "title": f"This negotiation ends {'in an' if demands.is_agreed else 'without an'} agreement",
         "agreed": demands.is_agreed,
         "attempt": demands.attempt,
-        "answer": answer_sentences(setting.space, negotiation, control, setting.model_version),
+        "answer": answer_sentences(setting, negotiation, control),
         "notes": [
             *in_brief(setting_warnings(setting.values)),
             *assumption_notes(setting, name_setting=False),

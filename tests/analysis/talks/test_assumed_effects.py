@@ -5,6 +5,7 @@ from dataclasses import replace
 from functools import cache
 from itertools import product
 from pathlib import Path
+from types import SimpleNamespace
 
 import numpy as np
 import pytest
@@ -69,14 +70,15 @@ def test_a_package_that_cedes_land_credits_its_survival_to_the_assumed_settlemen
     result = ceasefire.evaluate_package("line=withdrawal, sequence=comprehensive", runs=8)
     [sentence] = assumed_effects(SEMANTICS, [SETTLEMENT])
     assert " ".join(str(result).split()).count(sentence) == 1
-    assert result.to_dict()["answer"].endswith(sentence)
-    cession = replace(result, package={**result.package, "sequence": "cease-fire"})
+    assert sentence in result.to_dict()["answer"]
+    cession = ceasefire.evaluate_package({**result.package, "sequence": "cease-fire"}, runs=8)
     assert "By assumption" not in json.dumps(cession.to_dict())
 
 
 def test_the_answer_about_a_deal_ends_with_its_assumed_effects():
     course = Course(meetings=[meeting(DEAL | {"sanctions": "phased"})])
-    assert answer_sentences(TABLE, course)[3:] == assumed_effects(SEMANTICS, [RELIEF])
+    setting = SimpleNamespace(space=TABLE, values={"talks.assumed_effects": 1}, model_version=None)
+    assert answer_sentences(setting, course)[3:] == assumed_effects(SEMANTICS, [RELIEF])
 
 
 @pytest.mark.parametrize("model_version", [*EARLIER, SEMANTICS])
@@ -95,7 +97,7 @@ def test_terms_that_replace_the_calibrated_values_declare_no_effect():
 def test_a_package_of_model_version_13_does_not_name_the_cap():
     earlier = ceasefire.evaluate_package("army=600", runs=4, model_version=13)
     assert CAP.assumption not in " ".join(str(earlier).split())
-    assert CAP.assumption in " ".join(str(replace(earlier, model_version=None)).split())
+    assert CAP.assumption in " ".join(str(ceasefire.evaluate_package("army=600", runs=4)).split())
 
 
 def test_the_findings_name_every_assumed_effect():

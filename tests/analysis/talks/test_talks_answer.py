@@ -10,7 +10,7 @@ import numpy as np
 import pytest
 
 from agents.talks.bargaining import solve
-from analysis.talks.answer import agreement_facts, answer_sentences, concessions, terms_table
+from analysis.talks.answer import agreement_facts, concessions, outcome_sentences, terms_table
 from analysis.talks.negotiation import _solution_lines, _table_share, talks_story
 from environment.log import TALKS_ENDINGS, Event, Row
 from environment.rules.draws import DAY
@@ -51,7 +51,7 @@ def given_up(talks, side):
 
 def test_an_agreement_is_answered_in_three_sentences():
     course = Course(meetings=[meeting(DEAL)], truces=[truce("survived", 400.0)])
-    assert answer_sentences(TABLE, course) == [
+    assert outcome_sentences(TABLE, course) == [
         "In this simulated negotiation Russia and Ukraine agree after 7 rounds on withdrawal from the rest of Donetsk "
         "oblast into a demilitarised zone, with the plan for 50 years; the cease-fire lasts for the "
         "remaining 400 days.",
@@ -86,7 +86,7 @@ def test_a_vetoed_package_is_no_first_choice():
 
 def test_a_side_that_concedes_nothing_gets_its_first_choice():
     course = Course(meetings=[meeting({"line": "withdrawal", "sanctions": "lifted"})], exhausted=True)
-    first, second, _ = answer_sentences(TABLE, course)
+    first, second, _ = outcome_sentences(TABLE, course)
     assert first.endswith(
         "with monitors only; the war ends of exhaustion before the cease-fire takes effect."
     )
@@ -99,7 +99,7 @@ def test_an_agreement_in_later_talks_is_the_answer():
         truces=[truce("collapse", 1.2), truce("survived", 9.0)],
     )
     found = json.loads(json.dumps(agreement_facts(TABLE, course), allow_nan=False))
-    sentence = answer_sentences(TABLE, course)[0]
+    sentence = outcome_sentences(TABLE, course)[0]
     assert "agree after 10 rounds in 2 attempts" in sentence
     assert sentence.endswith("the cease-fire collapses after 1 day, and a second is agreed later.")
     assert (found["agreement"]["talks"], found["agreement"]["package"]["term"]) == (2, "50")
@@ -116,7 +116,7 @@ def test_an_agreement_in_later_talks_is_the_answer():
 def test_failed_talks_give_the_reason_and_no_terms(base, vetoed, reason):
     course = Course(meetings=[meeting(base=base)])
     course.meetings[0].open[:] = course.meetings[0].left[:] = not vetoed
-    first, second, _ = answer_sentences(TABLE, course)
+    first, second, _ = outcome_sentences(TABLE, course)
     assert "do not agree in 7 rounds: " in first and first.endswith(reason)
     assert (", and 0% suit both" in second) == ("deadline" not in reason)
     assert list(terms_table(TABLE, course)) == [] and agreement_facts(TABLE, course)["agreement"] is None
@@ -133,7 +133,7 @@ def test_failed_talks_give_the_reason_and_no_terms(base, vetoed, reason):
 def test_without_plan_and_monitors_on_the_table_no_effect_of_the_plan_is_claimed(guarantees, start):
     table = space("line guarantee", (("guarantee", guarantees),))
     course = Course(meetings=[meeting(table=table)])
-    assert answer_sentences(table, course)[2].startswith(start)
+    assert outcome_sentences(table, course)[2].startswith(start)
     assert agreement_facts(table, course)["acceptance_on_same_terms"] is None
 
 
@@ -176,19 +176,19 @@ def test_times_in_a_later_ceasefire_count_from_its_own_start():
 def test_a_zone_that_opens_during_the_talks_is_not_denied():
     talks = meeting(base=-5.0)
     talks.final = meeting().final
-    assert "but the deadline passed" in answer_sentences(TABLE, Course(meetings=[talks]))[0]
+    assert "but the deadline passed" in outcome_sentences(TABLE, Course(meetings=[talks]))[0]
 
 
 def test_a_side_whose_best_package_is_vetoed_does_not_simply_get_its_first_choice():
     talks = meeting({"line": "zone", "sanctions": "lifted"})
     talks.left = ~TABLE.has({"line": ("withdrawal",)})
-    second = answer_sentences(TABLE, Course(meetings=[talks]))[1]
+    second = outcome_sentences(TABLE, Course(meetings=[talks]))[1]
     assert second.endswith("Russia gets its first choice among the packages that are not vetoed.")
 
 
 def test_small_numbers_are_not_rounded_to_zero():
     course = Course(meetings=[meeting(DEAL)], truces=[truce("collapse", 0.3)])
-    assert answer_sentences(TABLE, course)[0].endswith("collapses after less than a day.")
+    assert outcome_sentences(TABLE, course)[0].endswith("collapses after less than a day.")
     assert [*map(_table_share, (0.0, 1e-4, 0.9999, 1.0))] == ["0.0%", "<0.1%", ">99.9%", "100.0%"]
 
 

@@ -237,7 +237,7 @@ def test_cases_with_the_same_agreements_get_the_usual_answer_about_gains():
 @pytest.mark.parametrize(
     ("settings", "used", "other"),
     [
-        ({}, "does not change the terms", "start"),
+        ({}, "acts only on the mediator's final proposal", "start"),
         ({"talks.pressure_from": "start"}, "from the first round", "final"),
     ],
 )

@@ -18,8 +18,8 @@ from environment.talks.packages import (
     number_of,
     package_words,
 )
+from environment.talks.parameters import FLEXIBLE
 from experiments.talks.course import first_talks
-from experiments.talks.one_package import FLEXIBLE
 from experiments.talks.setting import resolve_talks
 from tests.support.package_values import precomputed_values
 from tests.support.tiers import long_except

@@ -3,9 +3,10 @@
 import numpy as np
 import pytest
 
+from environment.talks.parameters import FLEXIBLE
 from experiments.settings.scenario import resolve
 from experiments.talks.engine import course, worth_of
-from experiments.talks.one_package import FLEXIBLE, calibrated_runs
+from experiments.talks.one_package import calibrated_runs
 from experiments.talks.run_cache import simulate_runs, with_own_set
 from experiments.talks.setting import resolve_talks
 from experiments.uncertainty.parameter_sets import ordered_draws

@@ -11,8 +11,8 @@ import pytest
 from scipy import stats
 
 import ceasefire
+from environment.talks.parameters import FLEXIBLE as FLEXIBLE_RUSSIA
 from experiments.talks.engine import simulate
-from experiments.talks.one_package import FLEXIBLE as FLEXIBLE_RUSSIA
 from experiments.talks.one_package import drawn_preferences
 from experiments.talks.setting import resolve_talks
 

@@ -1,0 +1,216 @@
+"""A user's own guarantee goes to the talks, and one table says whether its peace is signed and lasts."""
+
+import shutil
+import sys
+from zipfile import ZipFile
+
+import pandas as pd
+import pytest
+
+import ceasefire
+from analysis.talks.guarantee_notes import THREE_EFFECTS
+from ceasefire.api.running import configured
+from ceasefire.api.sweeps import comparison
+from environment.errors import BadInput
+from experiments.designs.study import load_study
+from experiments.storage.old_formats import migrate_study
+from tests.support.command_line import ceasefire as command
+from tests.support.processes import await_that, environment, finish, kill_group, start
+
+SMALL = {"talks.on_the_table": "line deployment sequence", "talks.hypotheses": 8, "worth.runs": 8}
+FLEXIBLE = SMALL | {"russia_position": "flexible"}
+QUIET = {"workers": 1, "progress": False, "figures": False}
+LASTING = "lasting_agreement"
+
+
+def draft():
+    tier = {"measures": ["sanctions", "coordinated_strikes", "reassurance_force_land"]}
+    return ceasefire.Framework.load("snapback").replace(name="ours", title="Our draft", tier_2=tier)
+
+
+def words(result):
+    return " ".join(str(result).split())
+
+
+@pytest.fixture(scope="module")
+def compared(tmp_path_factory):
+    """A comparison whose framework file has been deleted."""
+    folder = tmp_path_factory.mktemp("guarantees")
+    file = draft().save(folder / "ours.toml")
+    ceasefire.compare("plan", file, quantity=LASTING, settings=FLEXIBLE, runs=8, out=folder / "out", **QUIET)
+    file.unlink()
+    return ceasefire.load(folder / "out")
+
+
+def test_a_comparison_of_guarantees_has_one_attempt_and_records_its_reference():
+    study = configured(comparison(("plan", "snapback"), {}), quantity=LASTING)
+    assert (study.kind, study.settings, study.ukraine_alone) == ("talks", {"talks.meetings": 1}, True)
+    assert configured(comparison(("plan",), {"talks.meetings": 3}), quantity=LASTING).settings == {
+        "talks.meetings": 3
+    }
+
+
+def test_a_published_study_keeps_monitoring_only_unless_it_gets_another_guarantee():
+    published = load_study("commitment")
+    assert configured(published).ukraine_alone is None
+    assert configured(published.model_copy(update={"framework": "snapback"})).ukraine_alone
+
+
+def test_stored_talks_that_ignored_their_framework_are_read_as_those_of_the_plan():
+    stored = {"kind": "talks", "framework": "snapback"}
+    assert migrate_study(stored)["framework"] == "multi-tier"
+    assert migrate_study(stored | {"ukraine_alone": True})["framework"] == "snapback"
+
+
+@pytest.mark.slow
+def test_one_table_compares_each_guarantee_with_ukraine_alone(compared):
+    exhibit = compared.answer()
+    assert exhibit.question == "Which guarantee gives a peace that is signed and lasts?"
+    assert [" ".join(head.partition("(")[0].split()) for head in exhibit.heads] == [
+        "guarantee", "signed", "signed and lasting", "difference, points",
+        "Ukraine leaves Donetsk oblast", "risk of direct war",
+    ]  # fmt: skip
+    assert [row[0] for row in exhibit.rows] == ["Ukraine alone", "the plan", "Our draft"]
+    assert exhibit.rows[0][3] == "reference"
+    assert exhibit.results[0].startswith("Changing the guarantee from Ukraine alone to")
+    assert THREE_EFFECTS in exhibit.rests_on
+    assert "A deal without Western troops removes those of the plan or of “Our draft”." in exhibit.rests_on
+
+
+@pytest.mark.slow
+def test_the_table_is_the_mean_of_runs_csv_and_is_in_answer_csv(compared):
+    runs = pd.read_csv(compared.folder / "runs.csv", encoding="utf-8-sig").groupby("case")
+    assert set(runs.groups) == {"monitoring only", "Ukraine alone", "the plan", "Our draft"}
+    for case, signed, lasting, _, leaves, _ in compared.answer().rows:
+        means = runs[["agreed", LASTING, "leaves_donetsk"]].mean().loc[case]
+        assert [float(cell.rstrip("%")) for cell in (signed, lasting, leaves)] == pytest.approx(
+            100 * means, abs=0.5
+        )
+    assert 0 < runs[LASTING].sum().sum() <= runs["agreed"].sum().sum()
+    keys = {row.key for row in compared.answer().numbers()}
+    assert {"agreed", LASTING, "leaves_donetsk", "talks_war_risk"} <= keys
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("baseline", ["monitoring-only", "ukraine-alone"])
+@pytest.mark.parametrize("quantity", ["talks_war_risk", "talks_ground_lost", "days_at_war", LASTING])
+def test_the_new_quantities_are_compared_with_either_baseline(compared, quantity, baseline):
+    assert compared.about(quantity, baseline=baseline).tidy()["estimate"].notna().all()
+
+
+@pytest.mark.slow
+def test_the_folder_verifies_resumes_and_gives_a_memo_without_the_framework_file(compared, tmp_path):
+    folder = shutil.copytree(compared.folder, tmp_path / "copy")
+    assert command("verify", str(folder)).exit_code == 0
+    resumed = command(
+        "sweep", "study.toml", "--out", ".", "--resume", "--runs", "12", "--workers", "1", cwd=folder
+    )
+    assert (
+        resumed.exit_code == 0
+        and "Our draft" in resumed.stdout
+        and "(12 runs" in " ".join(resumed.stdout.split())
+    )
+    assert command("effects", str(folder), "--save", str(tmp_path / "memo.docx")).exit_code == 0
+    assert "Our draft" in ZipFile(tmp_path / "memo.docx").read("word/document.xml").decode()
+
+
+@pytest.mark.long
+def test_a_killed_comparison_resumes_to_the_same_runs(tmp_path):
+    file = draft().save(tmp_path / "ours.toml")
+    options = [word for key, value in FLEXIBLE.items() for word in ("--set", f"{key}={value}")]
+    compare = [
+        sys.executable,
+        "-m",
+        "ceasefire",
+        "compare",
+        "plan",
+        str(file),
+        "--quantity",
+        LASTING,
+        *options,
+    ]
+    compare += ["--runs", "24", "--workers", "1", "--out"]
+    env, killed, whole = environment(tmp_path / "cache"), tmp_path / "killed", tmp_path / "whole"
+    process = start([*compare, str(killed)], env)
+    await_that(lambda: any((killed / "runs").glob("*.parquet")), "the first shard")
+    kill_group(process)
+    assert not (killed / "answer.csv").exists()
+    assert finish([*compare, str(killed), "--resume"], env).returncode == 0
+    assert finish([*compare, str(whole)], env).returncode == 0
+    for name in ("answer.csv", "runs.csv"):
+        assert (killed / name).read_bytes() == (whole / name).read_bytes()
+
+
+@pytest.mark.slow
+def test_a_sweep_names_its_guarantee_its_cases_and_the_red_line_within_100_columns(tmp_path):
+    grid = {"russia_position": ["firm", "flexible"], "talks.protocol": ["mediated", "alternating"]}
+    settings = SMALL | {"talks.meetings": 1}
+    results = ceasefire.sweep(grid, tmp_path, settings, framework=draft(), quantity=LASTING, runs=4, **QUIET)
+    exhibit = results.answer()
+    assert exhibit.rows[0][0].startswith("firm Russia, ") and "“Our draft”" in exhibit.source
+    assert (
+        "A firm Russia refuses Western troops, so no deal with it has the troops of “Our draft”."
+        in exhibit.rests_on
+    )
+    assert max(len(line) for line in str(results).splitlines() if "ceasefire " not in line) <= 100
+
+
+@pytest.mark.slow
+def test_a_guarantee_of_only_troops_leaves_ukraine_alone_in_a_package_without_them():
+    only_troops = draft().replace(tier_2={"measures": ["reassurance_force_land"]})
+    own, alone = (
+        ceasefire.evaluate_package("deployment=none", settings=SMALL, framework=each, runs=40, progress=False)
+        for each in (only_troops, "ukraine-acts")
+    )
+    assert own.survival.value == pytest.approx(alone.survival.value) and own.war_risk.value == 0
+    assert "Without troops, no partner responds under “Our draft”." in own.answer().warnings
+
+
+@pytest.mark.slow
+def test_a_short_horizon_leaves_the_lasting_chance_unavailable_and_keeps_the_runs(tmp_path):
+    options = [word for key, value in FLEXIBLE.items() for word in ("--set", f"{key}={value}")]
+    done = command(
+        "compare",
+        "--quantity",
+        LASTING,
+        "--days",
+        "300",
+        "--runs",
+        "8",
+        "--workers",
+        "1",
+        *options,
+        "--out",
+        str(tmp_path),
+    )
+    assert "simulate more days" in " ".join((done.stdout + done.stderr).split())
+    assert "signed and lasting" not in words(ceasefire.load(tmp_path).about("agreed"))
+    with pytest.raises(BadInput, match="simulate more days"):
+        ceasefire.load(tmp_path).about(LASTING)
+
+
+@pytest.mark.slow
+def test_talks_in_which_nobody_signs_say_so(tmp_path):
+    hopeless = SMALL | {"talks.red_lines": "absolute"}
+    exhibit = ceasefire.compare(
+        "plan", quantity=LASTING, settings=hopeless, runs=4, out=tmp_path, **QUIET
+    ).answer()
+    assert [row[:3] for row in exhibit.rows] == [["Ukraine alone", "0%", "0%"], ["the plan", "0%", "0%"]]
+
+
+@pytest.mark.slow
+def test_a_package_without_troops_says_that_their_number_has_no_effect():
+    text = words(ceasefire.evaluate_package("", settings=SMALL, troops="60k", runs=8, progress=False))
+    assert "The number of troops has no effect" in text and "60,000" not in text and "±" not in text
+
+
+@pytest.mark.long
+def test_reliable_partners_make_a_lasting_deal_likelier(tmp_path):
+    """With seed 1 and 400 runs. The figures are rounded, so an error of one point fails."""
+    settings = {"talks.meetings": 1, "model_version": 14}
+    results = ceasefire.sweep(
+        {"reliability": [0, 0.41, 1]}, tmp_path, settings, quantity=LASTING, figures=False
+    )
+    table = results.about(LASTING).tidy()
+    assert table["estimate"].tolist() == pytest.approx([0.29, 0.44, 0.53], abs=0.0051)
+    assert table.loc[1, ["low", "high"]].tolist() == pytest.approx([0.35, 0.53], abs=0.0051)
