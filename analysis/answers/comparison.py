@@ -334,9 +334,14 @@ class Comparison:
         """The other outcomes."""
         return OtherOutcomes(self._experiment, [self._measure], [*self.pairs, *self.baseline_pairs])
 
+    @cached_property
+    def also(self) -> list[str]:
+        """The lines of "Also": how the nearest baseline moves, and the other outcomes."""
+        return [*self.moved_baseline_lines(), *self.others.lines()]
+
     def notes(self) -> list[str]:
         """Return the notes that follow from the comparisons."""
-        notes = [*self._selection_warnings(), *self._moved_baseline_notes(), *self._riskless_notes()]
+        notes = [*self._selection_warnings(), *self._riskless_notes()]
         if len(self.cases.points) > MOST_ROWS:
             notes.append(
                 f"The table has {MOST_ROWS} of {len(self.cases.points):,} cases; answer.csv has all."
@@ -371,8 +376,8 @@ class Comparison:
         subjects = dict.fromkeys(facts.subject(point) for point in points if facts.excludes_combat(point))
         return [f"Under {subject}, the risk of direct war is zero by assumption." for subject in subjects]
 
-    def _moved_baseline_notes(self) -> list[str]:
-        """Return a note on each clear change that the varied settings make in the nearest baseline too."""
+    def moved_baseline_lines(self) -> list[str]:
+        """Return a line on each clear change that the varied settings make in the nearest baseline too."""
         selection = self._measure.selection
         if (
             selection.arm
@@ -410,7 +415,7 @@ class Comparison:
             question=question,
             results=self.results,
             table=table or self.table,
-            also=self.others.lines(),
+            also=self.also,
         )
         exhibit = exhibit.with_notes([*self.notes(), *self.advice()])
         return with_other_outcomes(exhibit, self.others, self._measure.is_rate)
@@ -436,7 +441,7 @@ def joint_exhibit(experiment: Experiment, parts: Sequence[Comparison]) -> Exhibi
         question=capital(f"{nouns}{parts[0].by_factors}"),
         results=[part.finding for part in parts[:MOST_LINES]],
         table=StackedTable([part.table for part in parts]),
-        also=others.lines(),
+        also=[*chain.from_iterable(part.moved_baseline_lines() for part in parts), *others.lines()],
     )
     exhibit = exhibit.with_notes([note for part in parts for note in part.notes()])
     exhibit = exhibit.with_notes(parts[0].advice())

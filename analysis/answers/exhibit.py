@@ -49,7 +49,7 @@ class Exhibit:
     further_tables : sequence
         Any tables below it, each with its headings as its first row.
     also : sequence of str
-        Other outcomes that clearly change, the worse first.
+        A baseline that moves too, and other outcomes that clearly change, the worse first.
     rests_on : sequence of str
         The assumptions behind the result.
     given : sequence of str

@@ -196,6 +196,8 @@ def table_notes(experiment: Experiment, table: ExhibitTable | StackedTable) -> l
     if flag := few_runs(changes):
         notes.append(Note(f"The events are rare: {flag}.", Rank.WARNING))
     if table.bracket is Bracket.RANGE:
+        if isinstance(table, ExhibitTable):
+            notes.append(Note(table.noise_note))
         sources = f"the {facts.sets} and the given ranges" if facts.has_ranges else f"the {facts.sets}"
         notes.append(
             Note(f"The 90% ranges are over {sources}.", Rank.CAVEAT if facts.has_ranges else Rank.METHOD)

@@ -41,7 +41,7 @@ OMISSIONS = {
 class Row(NamedTuple):
     """A case with its `level`, which is NaN if it has none, and its `difference`, which is None for the reference.
 
-    `is_baseline` marks Ukraine alone and monitoring only, which do not decide the kind of bracket. The `case` of a
+    `is_baseline` marks Ukraine alone and monitoring only. The `case` of a
     design gives a chart the interval of the level.
     """
 
@@ -105,27 +105,49 @@ class ExhibitTable:
 
     @cached_property
     def bracket(self) -> Bracket:
-        """The 90% range if a case has one and so has every clear difference; otherwise simulation noise."""
+        """The 90% range if a row has one and so has every clear difference; otherwise simulation noise."""
         if level := self.only_level:
             if self.has_ranges and level.p05 < level.p95:
                 return Bracket.RANGE
             return Bracket.NOISE if level.low < level.high else Bracket.NONE
-        of_cases = [row.difference for row in self.cases if row.difference and not row.is_baseline]
-        some_case_has_range = any(map(_has_range, of_cases or self._differences))
         all_clear_have_range = all(_has_range(each) for each in self._differences if each.is_change)
-        if self.has_ranges and some_case_has_range and all_clear_have_range:
+        if self.has_ranges and any(map(_has_range, self._differences)) and all_clear_have_range:
             return Bracket.RANGE
         if any(each.estimate.low < each.estimate.high for each in self._differences):
             return Bracket.NOISE
         return Bracket.NONE
 
+    @property
+    def noise_note(self) -> str:
+        """The simulation noise of the cases, if only the baselines have a 90% range; otherwise empty."""
+        differences = [row.difference for row in self.cases if row.difference and not row.is_baseline]
+        noisy = [each.estimate for each in differences if each.estimate.low < each.estimate.high]
+        if self.bracket is not Bracket.RANGE or not noisy or any(map(_has_range, differences)):
+            return ""
+        numbers = self.difference_numbers
+        span = numbers.span(min(each.low for each in noisy), max(each.high for each in noisy))
+        unit = " points" if numbers.is_in_points else ""
+        if len(noisy) == 1:
+            return f"One difference has no 90% range. Its 95% interval of simulation noise is {span}{unit}."
+        return (
+            "The differences between the cases have no 90% range. "
+            f"Their 95% intervals of simulation noise lie within {span}{unit}."
+        )
+
     @cached_property
     def difference_numbers(self) -> NumberFormat:
-        """The format of the differences, in which none that is clear reads as zero, or has an interval of no width."""
+        """The format of the differences, in which none that is clear reads as zero, and no interval has no width."""
         clear = [each.estimate for each in self._differences if each.is_change]
         from_zero = [(0.0, estimate.value) for estimate in clear]
         ends = [estimate.bounds(self.bracket is Bracket.RANGE) for estimate in clear]
-        numbers = self.numbers.telling_apart([*from_zero, *ends])
+        shown = (
+            each.estimate.bounds(self.bracket is Bracket.RANGE)
+            for each in self._differences
+            if each.verdict is Verdict.UNDECIDED
+        )
+        numbers = self.numbers.telling_apart(
+            [*from_zero, *ends, *(pair for pair in shown if pair[0] < pair[1])]
+        )
         inner_ends = [min(abs(low), abs(high)) for low, high in ends] if self.bracket is Bracket.NOISE else []
         if any(
             numbers.number(end) == numbers.number(0) for end in inner_ends
@@ -163,6 +185,7 @@ class ExhibitTable:
         if self.bracket is Bracket.NOISE:
             intervals = monte_carlo(*(each.estimate for each in self._differences))
             notes = [f"Differences have {intervals}s (simulation noise only)."]
+        notes += filter(None, [self.noise_note])
         if any(case.hollow for case in cases):
             notes.append(f"A hollow point is {UNCLEAR}.")
         scale: Scale = "change" if self.numbers.is_in_points else "amount"

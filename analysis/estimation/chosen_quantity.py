@@ -19,6 +19,13 @@ def chosen_quantity(study: Study) -> str:
     return study.quantity or _only_outcome(study)
 
 
+def asked_quantities(study: Study) -> list[str]:
+    """Return every quantity that a study names: that of its answer, any further ones, and that of its target."""
+    further = study.answer.also if study.answer else ()
+    names = [chosen_quantity(study), *further, study.target.measured if study.target else ""]
+    return [name for name in names if name]
+
+
 def undeclared_outcomes(study: Study) -> list[str]:
     """Return a study's only outcome in a list if no quantity measures it, so that it is a mean per run."""
     name = _only_outcome(study)

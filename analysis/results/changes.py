@@ -19,6 +19,7 @@ from analysis.answers.assumption_ranking import AssumptionRanking
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.reproduction import Reproduction, parameter_keys
 from analysis.answers.tidy import framework_columns, selections
+from analysis.estimation.chosen_quantity import asked_quantities
 from analysis.estimation.distinct_labels import distinct_labels
 from analysis.estimation.estimate_table import (
     OWN,
@@ -138,8 +139,13 @@ class ChangeResults(ExperimentResults):
         runs = pd.concat(cases, names=["case"]).copy()
         return runs.reset_index("case").reset_index(drop=True)
 
-    def run_table(self) -> pd.DataFrame:
+    def run_table(self, *quantities: str) -> pd.DataFrame:
         """Return the table of runs.csv, with the runs before and after the change.
+
+        Parameters
+        ----------
+        *quantities : str
+            As for `Results.run_table`.
 
         Returns
         -------
@@ -154,7 +160,9 @@ class ChangeResults(ExperimentResults):
         """
         before, after = self.stages
         names = {str(number): f"if {describe_settings(each)}" for number, each in enumerate(self.changes)}
-        return before_and_after(before.run_table(), run_table(after.source, after.wording, {CHANGE: names}))
+        asked = [*asked_quantities(self.study), *quantities]
+        changed = run_table(after.source, after.wording, {CHANGE: names}, asked)
+        return before_and_after(before.run_table(*asked), changed)
 
     @property
     def stages(self) -> tuple[Results, Results]:

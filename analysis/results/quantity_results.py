@@ -266,7 +266,7 @@ class QuantityResults(Result):
         parts = [
             f"Simulated {topic}, by {factor_names}.",
             self._chart_title(),
-            *self.comparison.others.lines(),
+            *self.comparison.also,
             *assuming(self._experiment.settings),
             *definition_notes(self._experiment, self.factorial),
             *self._chart_notes(chart, kind),

@@ -144,7 +144,7 @@ class SeveralQuantities(QuantityResults):
         definitions = definition_notes(self._experiment, *(part.factorial for part in self._parts))
         notes = [*assuming(self._experiment.settings), *definitions, *self._panel_notes(paired)]
         for part in self._parts:
-            notes += caption_notes(part._subject)
+            notes += [*part.comparison.moved_baseline_lines(), *caption_notes(part._subject)]
         opening = [f"From top to bottom, simulated {subject}.", self.finding()]
         return caption_text([*opening, *dict.fromkeys(notes)], latex)
 

@@ -446,8 +446,13 @@ class Results(ExperimentResults):
         frame = self.table.frame.copy()
         return frame.assign(basis="all assumptions") if self._varies_all else frame
 
-    def run_table(self) -> pd.DataFrame:
+    def run_table(self, *quantities: str) -> pd.DataFrame:
         """Return the table of runs.csv: one row for each run, including Ukraine alone and monitoring only.
+
+        Parameters
+        ----------
+        *quantities : str
+            Further quantities whose totals per run are added. Those that the study names are always included.
 
         Returns
         -------
@@ -463,7 +468,7 @@ class Results(ExperimentResults):
         >>> results.run_table()["case"].unique().tolist()
         ['monitoring only', 'Ukraine alone', '0%', '50%', '100%']
         """
-        return run_table(self.source, self.wording)
+        return run_table(self.source, self.wording, quantities=quantities)
 
     @plain_arguments
     def estimate(

@@ -231,6 +231,12 @@ def is_share(key: str) -> bool:
     return label_of(key).is_percentage
 
 
+def is_switch(key: str) -> bool:
+    """Return whether a setting's values, such as "yes" or "kept", say nothing without its name."""
+    label = label_of(key)
+    return label.kind in SWITCHES or label.form == "framework.{tier}"
+
+
 def axis_label(key: str) -> str:
     """Return the name of a setting for an axis, with its unit. A bare per cent sign is left to the ticks.
 

@@ -8,8 +8,6 @@ from matplotlib import pyplot
 
 import ceasefire
 
-PARTS = "analysis.results.study."
-"""The package of the base classes whose examples run with those of `Results`."""
 NAMES = ["ceasefire", *ceasefire.__all__]
 QUICK = {"BadInput", "CeasefireError", "Framework", "Run", "Study", "build", "main", "run"}
 EXTRAS = {"learn": "cma", "LearningResult": "cma"}
@@ -20,9 +18,7 @@ def docstrings(name):
     """Return the parsed docstring of a public name, followed by those of its methods."""
     public = ceasefire if name == "ceasefire" else getattr(ceasefire, name)
     finder = doctest.DocTestFinder(recurse=inspect.isclass(public), exclude_empty=False)
-    parts = [base for base in getattr(public, "__mro__", ()) if base.__module__.startswith(PARTS)]
-    parts = parts if name == "Results" else []  # once is enough
-    return [docstring for owner in (public, *parts) for docstring in finder.find(owner, name)]
+    return finder.find(public, name)
 
 
 @pytest.mark.quick_cases(1)

@@ -155,3 +155,22 @@ def test_a_table_that_excel_cannot_open_is_left_out_and_the_answer_says_how_to_g
     printed("verify", str(what_if.folder))
     assert "run_table()" in printed("effects", str(what_if.folder), "--out", "export")
     assert not Path("export/runs.csv").exists()
+
+
+@pytest.mark.usefixtures("unrendered")
+@pytest.mark.parametrize("name", ["power_outage_hours", "shelling"])
+def test_the_table_has_the_rate_that_an_export_is_about(folder, tmp_path, name):
+    printed("effects", str(folder), "--quantity", name, "--out", str(tmp_path / "export"))
+    case = pd.read_csv(tmp_path / "export" / "runs.csv").query("reliability == 0.8")
+    estimate = ceasefire.load(folder).estimate(name, 1).value
+    assert 365 * case[name].sum() / case["days"].sum() == pytest.approx(estimate, rel=1e-3)
+
+
+def test_a_what_if_stores_the_columns_of_its_own_quantity(tmp_path):
+    changes = {"framework.tier_3": None}
+    results = ceasefire.compare(
+        changes=changes, quantity="tiers_on_time_share", out=tmp_path / "out", **SMALL
+    )
+    table = pd.read_csv(tmp_path / "out" / "runs.csv")
+    assert table[["deadlines_met", "tiers_called"]].notna().all(axis=None)
+    assert results.changes == [{"framework.tier_3": "none"}]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
@@ -45,8 +44,7 @@ def study_layout(facts: StudyFacts) -> Layout:
         cells[place] = DesignCell(facts.table, point, columns, labels, order=place)
     has_reference_point = RANKING_REFERENCE in facts.table.points
     is_ranking = bool(study.figure.ranking and factors and has_reference_point)
-    is_full_grid = len(grid) == math.prod(level_counts.values())
-    if is_ranking or not is_full_grid:
+    if is_ranking or not facts.is_grid:
         return _single_factor_layout(facts, factors, list(cells.values()), is_ranking)
     heads = [factor.head for factor in factors]
     layout = Layout(factors, dict(sorted(cells.items())), heads)

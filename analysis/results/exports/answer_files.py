@@ -58,7 +58,7 @@ def answer_files(
         The `answer_table`, if the caller has it already.
     """
     answer = result.displayed()
-    table = runs_file(runs)
+    table = runs_file(runs, result)
     answers = [answer]
     if isinstance(result, Results) and (ranges := ranges_answer(result)):
         answers.append(ranges)

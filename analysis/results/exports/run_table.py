@@ -4,15 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from functools import cached_property
+from itertools import chain
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
 import pandas as pd
 
 from analysis.answers.tidy import factor_entry
+from analysis.estimation.chosen_quantity import asked_quantities
 from analysis.estimation.distinct_labels import distinct_labels
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.quantities import SURVIVAL_COLUMNS
 from analysis.estimation.residuals import RESIDUAL_COLUMNS, adjusted_outcome, adjusted_survival
+from analysis.estimation.vocabulary import Measure, vocabulary
 from analysis.storage.range_values import with_range_values
 from analysis.wording.labels import describe_incentive, incentive_level
 from environment.frameworks.names import UKRAINE_ACTS
@@ -64,7 +68,10 @@ class _Case(NamedTuple):
 
 
 def run_table(
-    stored: ResultsFolder, facts: StudyFacts, value_names: ValueNames | None = None
+    stored: ResultsFolder,
+    facts: StudyFacts,
+    value_names: ValueNames | None = None,
+    quantities: Sequence[str] = (),
 ) -> pd.DataFrame:
     """Return the table of runs.csv; see `Results.run_table`.
 
@@ -74,11 +81,14 @@ def run_table(
         The facts of the study's grid, which name its cases.
     value_names
         By factor, names that replace its values.
+    quantities
+        Those that get columns, besides the study's own.
     """
+    asked = _asked_columns([*asked_quantities(stored.study), *quantities], _own_outcomes(stored))
     amounts = (name for name, _ in AMOUNTS.values())
     outcomes = ["abrogated_by", *SOURCE_COLUMNS, *RESIDUAL_COLUMNS, *amounts, *_own_outcomes(stored)]
-    runs = stored_runs(stored, [PARAMETER_SET, *outcomes, *_sampled_keys(stored)])
-    parts = [_drawn_factors(runs, stored), _draws(runs, stored), _outcomes(runs)]
+    runs = stored_runs(stored, [PARAMETER_SET, *outcomes, *chain(*asked.values()), *_sampled_keys(stored)])
+    parts = [_drawn_factors(runs, stored), _draws(runs, stored), _outcomes(runs), _totals(runs, asked)]
     values = pd.concat([*parts, runs.reindex(columns=_own_outcomes(stored))], axis="columns")
     return in_cases(runs, stored, facts, values, value_names)
 
@@ -113,6 +123,37 @@ def _in_stage(table: pd.DataFrame, stage: str) -> pd.DataFrame:
 
 def _own_outcomes(stored: ResultsFolder) -> list[str]:
     return list(stored.provenance.get("own_outcomes") or ())
+
+
+def _asked_columns(names: Sequence[str], own_outcomes: Sequence[str]) -> dict[str, list[str]]:
+    """Return the further columns from which some quantities can be recomputed, each with the stored ones that it sums.
+
+    A count has the name of its yearly rate. Other quantities get the stored columns that they need.
+    """
+    columns: dict[str, list[str]] = {}
+    for name in names:
+        if name not in vocabulary():
+            columns[name] = [name]
+            continue
+        quantity = Measure.named(name).quantity
+        stored = [column for column in quantity.columns if column not in SURVIVAL_COLUMNS]
+        if stored and quantity.yearly and not quantity.by_tier:
+            columns[quantity.name] = stored
+        else:
+            columns |= {column: [column] for column in stored}
+    return {name: stored for name, stored in columns.items() if name not in (*OWN_COLUMNS, *own_outcomes)}
+
+
+def _totals(runs: pd.DataFrame, asked: Mapping[str, list[str]]) -> pd.DataFrame:
+    """Return the `_asked_columns`, except those that no run has stored."""
+    totals = {
+        name: runs[stored].astype(float).sum(axis=1, min_count=1).round(4) for name, stored in asked.items()
+    }
+    return (
+        pd.DataFrame(totals, index=runs.index)
+        .where(runs["status"] == "done", axis="index")
+        .dropna(axis=1, how="all")
+    )
 
 
 def _sampled_keys(stored: ResultsFolder) -> list[str]:

@@ -5,8 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from analysis.estimation.quantity_names import name_of
 from analysis.formats.table_files import signed_csv
 from analysis.results.changes import ChangeResults
+from analysis.results.quantity_results import QuantityResults
 from analysis.results.result import Result
 from analysis.results.study_results import Results
 from analysis.storage.results_folder import open_unchecked
@@ -48,10 +50,14 @@ def has_too_many_runs(results: WithRuns | None) -> bool:
     return run_count > MOST_RUNS
 
 
-def runs_file(results: WithRuns | None) -> dict[str, bytes]:
-    """Return the content of runs.csv by its name; empty if there is no table, or if it is too long."""
+def runs_file(results: WithRuns | None, answer: Result) -> dict[str, bytes]:
+    """Return the content of runs.csv for an answer, by its name; empty if there is no table, or it is too long."""
     if results is None or has_too_many_runs(results):
         return {}
     if isinstance(results, Results) and results.source.sampled:
         results = Results.from_sample(results.source)
-    return {RUNS_TABLE: signed_csv(results.run_table())}
+    if isinstance(answer, QuantityResults) and isinstance(results, Results | ChangeResults):
+        table = results.run_table(*(name_of(each.key) for each in answer.selection.values()))
+    else:
+        table = results.run_table()
+    return {RUNS_TABLE: signed_csv(table)}

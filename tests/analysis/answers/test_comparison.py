@@ -18,6 +18,8 @@ from analysis.formats.answer_table import answer_table
 from analysis.results.changes import ChangeResults
 from analysis.wording.notes import SCALED_RISKS
 from environment.errors import BadInput
+from experiments.designs.study import parse_study
+from experiments.settings.scenario import resolve
 from tests.support.exhibits import NUMBER, number_in, statements
 from tests.support.fixed_runs import fixed_sweep
 from tests.support.invented_results import exact_sweep, invented
@@ -320,3 +322,26 @@ def test_an_accompanying_outcome_allows_for_as_many_comparisons_as_the_result():
     comparison = invented(design, (0, 0, 0.004), (400, 0, 0.02), (0, 400, 0.004)).about("survival").comparison
     [(_, risk)] = comparison.others.listed
     assert risk.difference.estimate.comparisons == comparison.effects[0].comparisons == 3
+
+
+def test_none_removes_a_tier_wherever_a_setting_is_given():
+    def studies(value):
+        setting = {"framework.tier_3": value}
+        designs = [
+            {"frameworks": ["plan"], "settings": setting},
+            {"parameters": {"framework.tier_3": ["kept", value]}},
+            {"named": {"option": {"all": {}, "fewer": setting}}},
+            {"points": [{"framework.tier_3": "kept"}, setting]},
+        ]
+        return [*(parse_study(design, "test") for design in designs), resolve(settings=setting).framework]
+
+    assert studies(None) == studies("none")
+
+
+def test_a_listed_case_says_what_is_kept():
+    points = [{"troops": 20_000, "framework.tier_3": "none"}, {"troops": 60_000, "framework.tier_3": "kept"}]
+    exhibit = with_outcomes({"points": points}, lambda _: (0.6, 1, 0.05)).answer()
+    assert (
+        "from “20,000 troops, US-led response: removed” to “60,000 troops, US-led response: kept”"
+        in exhibit.results[0]
+    )

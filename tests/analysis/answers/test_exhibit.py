@@ -72,7 +72,8 @@ def test_a_table_has_one_kind_of_bracket():
     assert [row[2] for row in mixed.rows[1:]] == ["+30 (28 to 32)", "-10 (-12 to -8)"]
     assert "95% interval" in mixed.heads[2]
     only_a_baseline = table_of(reference, Row("b", 0.62, UNCLEAR), Row("alone", 0.5, LOSS, is_baseline=True))
-    assert only_a_baseline.rows[1][2] == "+2 (-1 to +5), unclear"
+    assert [row[2] for row in only_a_baseline.rows[1:]] == ["+2, unclear", "-10 (-30 to +7)"]
+    assert "-1 to +5 points" in only_a_baseline.noise_note and not with_unclear_row.noise_note
     assert table_of(reference, Row("b", 0.9, GAIN), has_ranges=False).bracket is Bracket.NOISE
 
 

@@ -38,7 +38,7 @@ def test_seven_cases_print_each_baseline_once_but_export_all():
     baselines = ["Ukraine alone (option 1)", "monitoring only (option 1)"]
     assert [row[0] for row in survival.answer().rows] == [*cases, *baselines]
     assert any(
-        note.startswith("With Ukraine alone:") and "(bad faith)" in note for note in survival.answer().caveats
+        note.startswith("With Ukraine alone:") and "(bad faith)" in note for note in survival.answer().also
     )
     assert len(survival.paper_table().body) == 14 + 7
 

@@ -179,9 +179,7 @@ def test_tables_list_a_baseline_by_the_factor_on_which_it_depends():
         exhibit.rows[-2][0] == "Ukraine alone (20%, 0%)"
         and "With Ukraine alone, it is" not in exhibit.paragraph
     )
-    assert any(
-        re.match(r"With Ukraine alone: cost .*, from 15 to 45 .*: 50%", note) for note in exhibit.caveats
-    )
+    assert any(re.match(r"With Ukraine alone: cost .*, from 15 to 45 .*: 50%", note) for note in exhibit.also)
 
 
 def test_points_that_form_no_grid_keep_a_column_for_each_factor():
