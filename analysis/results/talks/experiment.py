@@ -30,6 +30,7 @@ from analysis.wording.notes import CONCESSIONS, Note, Rank, basis, ranked
 from environment.errors import BadInput
 from environment.frameworks.names import PLAN
 from environment.support.formatting import listed
+from environment.support.spellings import as_kind
 from environment.talks.packages import ASSUMED_EFFECTS, GIVEN_FRAMEWORK, issue_of
 from environment.talks.parameters import POSITION, schema, values, with_implied
 from environment.talks.sentences import assumed_effects
@@ -208,7 +209,8 @@ def _framework_warnings(study: Study) -> list[str]:
 
 def talks_values(study: Study, row: Mapping[str, Any]) -> dict[str, Any]:
     """Return the parameters of the talks at a design point, without opening any file that the study names."""
-    given = {key: value for key, value in study.settings_at(row)[1].items() if key in schema()}
+    specs, settings = schema(), study.settings_at(row)[1]
+    given = {key: as_kind(type(specs[key].value), value) for key, value in settings.items() if key in specs}
     horizon = {} if study.days is None else {TALKS_DAYS: study.days}
     usual = version_defaults(study.model_version(), values({}))
     return usual | with_implied(given) | horizon
