@@ -175,8 +175,8 @@ def test_every_guide_has_output_and_every_page_of_the_gallery_a_picture() -> Non
     pages -= {ROOT / "docs/how-to" / f"{name}.md" for name in ("cluster", "event-data", "web-app")}
     assert pages <= set(pages_with_output(ROOT / "docs"))
     gallery = [page.read_text("utf-8") for page in pages if page.parent.name == "gallery"]
-    assert len(gallery) == 7 and all("\n![" in each for each in gallery)
-    assert text("docs/gallery/index.md").count("[![") == 12  # tutorials and guides answer the other five
+    assert len(gallery) == 8 and all("\n![" in each for each in gallery)
+    assert text("docs/gallery/index.md").count("[![") == 13  # tutorials and guides answer the other five
 
 
 def anchors(name: str) -> set[str]:
