@@ -23,7 +23,7 @@ from environment.talks.packages import (
 from environment.talks.sentences import option_label
 from experiments.settings.scenario import partner_tiers
 from experiments.talks.guarantee import fitting_options, has_troops, tiers_of_troops
-from experiments.talks.setting import Setting
+from experiments.talks.setting import Setting, waives_red_line
 
 THREE_EFFECTS = (
     "Three terms make a cease-fire last by assumption: the settlement first, phased relief from sanctions, and a "
@@ -99,7 +99,7 @@ def _troop_notes(cases: Sequence[NamedTalks]) -> Iterator[Note]:
     ]
     if len(blocked) == len(with_troops) > 0:
         yield basis(f"Russia is firm. It refuses Western troops, so no deal has the troops {_of(blocked)}.")
-    elif blocked:
+    elif blocked and not any(waives_red_line(case.setting) for case in cases):
         yield basis(
             f"A firm Russia refuses Western troops, so no deal with it has the troops {_of(blocked)}."
         )
