@@ -50,9 +50,7 @@ def runs_of(result: Any) -> WithRuns:
 def _print_others(results: Any) -> None:
     """Print the further tables of talks or of a sampled study."""
     if results.study.kind == "talks":
-        from analysis.talks.agreement import format_talks
-
-        print(results.study.title, format_talks(results.table), sep="\n", end="\n\n")
+        print(results.further_tables(), end="\n\n")
     else:
         from ceasefire.commands.sweep_sampled import print_sampled
 

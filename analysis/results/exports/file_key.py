@@ -13,8 +13,8 @@ from experiments.storage.layout import (
 
 DESCRIPTIONS = {ANSWER_NUMBERS: "the numbers of this answer", RUNS_TABLE: "one row for each run"}
 ABOUT_RUNS = (
-    "Group the runs by `case`: they include any cases that the answer leaves out, such as Russia's other incentives "
-    "to attack. The answer uses the columns that end in `_adjusted`, which subtract noise that averages zero."
+    "Group the runs by `case`: they include any cases that the answer leaves out. Where a column also has a form that "
+    "ends in `_adjusted`, the answer uses that form, which subtracts noise that averages zero."
 )
 
 

@@ -15,6 +15,7 @@ from analysis.answers.asking.replayed import Sources
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.number_rows import PERCENT, POINTS, NumberRow
 from analysis.answers.reproduction import Reproduction
+from analysis.answers.study_facts import TableLine
 from analysis.answers.tidy import unpacked
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate
@@ -33,7 +34,7 @@ from analysis.results.talks.terms_results import TermsResults, is_about_terms, w
 from analysis.storage.replays import Replays
 from analysis.storage.results_folder import ResultsFolder, open_results
 from analysis.storage.stored_tables import stored_talks
-from analysis.talks.agreement import PAIRED_GAIN_COLUMN, talks_table
+from analysis.talks.agreement import PAIRED_GAIN_COLUMN, format_talks, talks_table
 from environment.errors import BadInput, CeasefireError
 from environment.support.user_files import user_path
 from experiments.designs.study import Study, baseline_named
@@ -151,6 +152,12 @@ class TalksResults(ExperimentResults):
     def runs(self) -> pd.DataFrame:
         """The stored negotiations, one per row."""
         return self._stored.load()
+
+    def further_tables(self) -> str:
+        """Return what ``--all`` adds: what is agreed, and what each side would accept."""
+        facts = self._general.facts
+        cases = [facts.title(TableLine("", point)) for point in facts.table.points]
+        return format_talks(self.table, cases)
 
     def run_table(self) -> pd.DataFrame:
         """Return the table of runs.csv: one row for each run, including Ukraine alone and monitoring only.
