@@ -23,14 +23,14 @@ from scipy import stats
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimates import Floats
 from analysis.estimation.estimators import difference, level
-from analysis.estimation.quantities import ATTACKS, HOLDS, QUANTITIES
+from analysis.estimation.quantities import ATTACKS, ONE_YEAR_SURVIVAL, QUANTITIES
 from benchmarks.common import Figures, finish, say_machine
 from experiments.compiled import simulate_many
 from experiments.settings.scenario import Scenario, resolve, without_partners
 from experiments.uncertainty.parameter_sets import COLUMN, blocks, set_place, with_set
 from experiments.uncertainty.set_orders import stored_orders
 
-LEVELS = {"incursions": "incursions", "survival": HOLDS, "major attacks": ATTACKS}
+LEVELS = {"incursions": "incursions", "survival": ONE_YEAR_SURVIVAL, "major attacks": ATTACKS}
 NAMES = (*LEVELS, "contribution")
 RESAMPLES = 10_000
 
@@ -68,8 +68,8 @@ def study(scenario: Scenario, order: Sequence[int], seed: int, runs: int) -> Stu
     """Simulate the plan and Ukraine alone, and estimate as a sweep does."""
     plan = arm_in_order(scenario, order, seed, runs)
     alone = arm_in_order(without_partners(scenario), order, seed, runs)
-    estimates = [*(level(key, plan) for key in LEVELS.values()), difference(HOLDS, plan, alone)]
-    gains = QUANTITIES[HOLDS].amount(plan) - QUANTITIES[HOLDS].amount(alone)
+    estimates = [*(level(key, plan) for key in LEVELS.values()), difference(ONE_YEAR_SURVIVAL, plan, alone)]
+    gains = QUANTITIES[ONE_YEAR_SURVIVAL].amount(plan) - QUANTITIES[ONE_YEAR_SURVIVAL].amount(alone)
     sums = [*(QUANTITIES[key].sums(plan) for key in LEVELS.values()), (gains, plan.each)]
     sets = plan.runs[COLUMN]
     return Study(

@@ -16,7 +16,7 @@ from analysis.estimation.estimate_table import (
     WAR,
 )
 from analysis.estimation.estimates import Estimate
-from analysis.estimation.quantities import HOLDS, LASTS
+from analysis.estimation.quantities import ONE_YEAR_SURVIVAL, SURVIVAL_TO_HORIZON
 from analysis.estimation.vocabulary import Selection
 from environment.support.plain_values import plain
 
@@ -91,8 +91,8 @@ class MainTable(StudyNotes):
     def listed_quantities(self) -> list[Selection]:
         """The quantities that ``answer.csv`` lists for every case, besides those of the exhibit."""
         survival = self.table.survival
-        baseline = UKRAINE_ALONE if self.has_contribution(self.named) else MONITORING_ONLY
-        first_year = [Selection(HOLDS)] if survival == LASTS else []
+        baseline = UKRAINE_ALONE if self.has_contribution(self.described_point) else MONITORING_ONLY
+        first_year = [Selection(ONE_YEAR_SURVIVAL)] if survival == SURVIVAL_TO_HORIZON else []
         yearly_risk = [Selection(WAR)] if self.risk_period else []
         gain = Selection(survival, baseline)
         return [

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from analysis.estimation.arms import YEAR
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.factorial import Effect, Factorial
-from analysis.estimation.quantities import HOLDS, LASTS, RELATIVE_QUANTITIES
+from analysis.estimation.quantities import ONE_YEAR_SURVIVAL, RELATIVE_QUANTITIES, SURVIVAL_TO_HORIZON
 from analysis.estimation.quantity_names import name_of
 from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import BASELINES, Measure, vocabulary
@@ -91,7 +91,9 @@ class NumberRow(NamedTuple):
 def quantity_key(measure: Measure) -> str:
     """Return the one name of a quantity, however it was asked for, such as ``major_attacks_vs_ukraine_alone``."""
     key, baseline, arm = measure.selection
-    lasts_to_horizon = key == LASTS or (key == HOLDS and max(measure.horizons) <= YEAR)
+    lasts_to_horizon = key == SURVIVAL_TO_HORIZON or (
+        key == ONE_YEAR_SURVIVAL and max(measure.horizons) <= YEAR
+    )
     if lasts_to_horizon and baseline in BASELINES and not arm:
         return "contribution" if baseline == UKRAINE_ALONE else name_of("gain")
     words = ["survival" if lasts_to_horizon else name_of(key), arm]

@@ -9,7 +9,7 @@ import pandas as pd
 
 from analysis.estimation.estimate_table import EstimateTable
 from analysis.estimation.estimates import ROW_COLUMNS, Estimate
-from analysis.estimation.quantities import LASTS
+from analysis.estimation.quantities import SURVIVAL_TO_HORIZON
 from analysis.estimation.vocabulary import Selection as Selection
 from analysis.estimation.vocabulary import look_up, vocabulary
 from environment.errors import BadInput, nearest
@@ -37,7 +37,7 @@ def selections(
     """
     valid_names = vocabulary(survival, own_outcomes, ranked)
     usual_names = list(USUAL)
-    if survival == LASTS:
+    if survival == SURVIVAL_TO_HORIZON:
         usual_names.append("one_year_survival")
     if ranked:
         usual_names.append("survival_change")

@@ -129,7 +129,7 @@ class Arm:
         return np.asarray(np.logical_or.reduce(matches), np.float64)
 
     @property
-    def held(self) -> Floats:
+    def lasted_a_year(self) -> Floats:
         """A 0/1 indicator per run of surviving one year, or to the horizon if that is shorter."""
         period = min(YEAR, self.days)
         has_lasted_period = self.column("days_survived") >= period

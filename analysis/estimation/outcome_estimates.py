@@ -18,12 +18,12 @@ from analysis.estimation.estimators import (
     quantity_effect,
     ratio_contrast,
 )
-from analysis.estimation.quantities import RELATIVE_QUANTITIES, VIOLENCE, WAR_BY, mean_per_run
+from analysis.estimation.quantities import RELATIVE_QUANTITIES, VIOLENCE, WAR_RISK_TO_HORIZON, mean_per_run
 from analysis.estimation.quantity_names import name_of
 from analysis.estimation.quantity_types import MORE_IS_BETTER
 from analysis.estimation.vocabulary import Measure, Selection, vocabulary
 
-MEANS_PER_RUN = {VIOLENCE: VIOLENCE, "days_survived": "days_in_force", "war_risk": WAR_BY}
+MEANS_PER_RUN = {VIOLENCE: VIOLENCE, "days_survived": "days_in_force", "war_risk": WAR_RISK_TO_HORIZON}
 """The columns whose mean per run is a declared quantity, each with the key of that quantity."""
 
 
@@ -115,11 +115,11 @@ class OutcomeEstimates:
 
     def added_war_risk(self, point: int) -> Estimate:
         """Return the risk of direct war within the horizon minus that with monitoring only."""
-        return self.table.get(WAR_BY, point, MONITORING_ONLY)
+        return self.table.get(WAR_RISK_TO_HORIZON, point, MONITORING_ONLY)
 
     def war_risk(self, point: int, arm: str = OWN) -> Estimate:
         """Return the risk of direct war within the horizon."""
-        return self.table.get(WAR_BY, point, arm=arm)
+        return self.table.get(WAR_RISK_TO_HORIZON, point, arm=arm)
 
     def difference_between(self, point: int, other: int) -> Estimate:
         """Return the `difference` at one design point minus that at another."""

@@ -13,7 +13,7 @@ SURVIVAL_NAMES = {
     "contribution": "survival minus survival with Ukraine alone",
     "gain": "survival minus survival with monitoring only",
 }
-"""The meaning of the keys that stand for ``holds`` or ``lasts``, depending on the horizon."""
+"""The meaning of the keys that refer to survival over the simulated period."""
 
 TOPICS: Mapping[str, Mapping[str, str]] = {
     "Everyday": {
@@ -103,6 +103,8 @@ TOPICS: Mapping[str, Mapping[str, str]] = {
 Begin no new name with a party's role, such as ``russia_``: the outcomes of users' own agents have those names.
 """
 NAMES = {key: name for names in TOPICS.values() for key, name in names.items()}
+KEYS = {name: key for key, name in NAMES.items()}
+"""The stored key of each name. Code refers to a quantity by its name, and looks the key up here."""
 PROCEDURES = {*TOPICS["Monitoring"], *TOPICS["Responses"]}
 """The keys of the quantities on how a framework operates."""
 
@@ -114,7 +116,7 @@ def name_of(key: str) -> str:
 
 def released_name(key: str) -> str:
     """Return what tidy tables and JSON call a quantity that the user did not name. Programs rely on it."""
-    return name_of(key) if key in ("holds", "attacks", "war") else key
+    return name_of(key) if name_of(key) in ("one_year_survival", "major_attacks", "war_risk") else key
 
 
 def by_topic(keys: Iterable[str]) -> dict[str, list[str]]:

@@ -62,10 +62,10 @@ def adjusted_years_in_force(arm: Arm) -> Floats:
 def one_year_survival(arm: Arm) -> Floats:
     """Return the adjusted indicator of surviving one year; unadjusted for longer runs without `YEAR_RESIDUAL`."""
     if YEAR_RESIDUAL in arm.runs:
-        return arm.held - arm.column(YEAR_RESIDUAL)
+        return arm.lasted_a_year - arm.column(YEAR_RESIDUAL)
     if arm.days <= YEAR and has_residuals(arm.runs):
         return adjusted_survival(arm.runs)
-    return arm.held
+    return arm.lasted_a_year
 
 
 def survival_without_attack(arm: Arm) -> Floats:

@@ -22,7 +22,15 @@ from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import has_quantity
 from analysis.estimation.outcome_estimates import OutcomeEstimates, improvement_sign
 from analysis.estimation.point_columns import cell, place_cells
-from analysis.estimation.quantities import ATTACKS, COMMITMENTS_KEPT, HEADLINE, HOLDS, WAR, WAR_BY
+from analysis.estimation.quantities import (
+    ATTACKS,
+    COMMITMENTS_KEPT,
+    HEADLINE,
+    ONE_YEAR_SURVIVAL,
+    WAR,
+    WAR_RISK_TO_HORIZON,
+)
+from analysis.estimation.quantity_names import KEYS
 from analysis.estimation.quantity_text import UNMEANT, describe_ceasefires
 from environment.parameters import VIOLATORS
 from experiments.designs.design import FULL, OBSERVE_ONLY, typed_arm
@@ -147,9 +155,9 @@ def ending_estimates(table: EstimateTable, point: int, arm: str = OWN) -> dict[s
     """Return the share of cease-fires that have survived at the horizon, and the share with each ending."""
     keys = {
         "survived": table.survival,
-        "collapse": "collapsed",
-        "abrogation": "renounced",
-        "direct_war": WAR_BY,
+        "collapse": KEYS["collapse_risk"],
+        "abrogation": KEYS["renunciation_risk"],
+        "direct_war": WAR_RISK_TO_HORIZON,
     }
     return {ending: table.get(key, point, arm=arm) for ending, key in keys.items()}
 
@@ -161,7 +169,7 @@ def append_columns(table: pd.DataFrame, more: pd.DataFrame) -> pd.DataFrame:
     return pd.concat([table, new_columns], axis=1)
 
 
-DIFFERENCES = (HOLDS, ATTACKS, WAR)
+DIFFERENCES = (ONE_YEAR_SURVIVAL, ATTACKS, WAR)
 """The quantities whose differences between design points are listed by default."""
 MOST_COMPARED = 12
 """Maximum number of design points for which all pairs are compared. Above it, only consecutive points are."""

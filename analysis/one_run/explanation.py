@@ -13,7 +13,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple
 
-from analysis.estimation.quantities import HOLDS, QUANTITIES
+from analysis.estimation.quantities import ONE_YEAR_SURVIVAL, QUANTITIES
 from analysis.estimation.quantity_text import format_quantity
 from analysis.one_run.history import (
     CeasefireHistory,
@@ -256,7 +256,7 @@ def chance_of_holding(ceasefire: CeasefireHistory, explanation: Explanation) -> 
     def held(each: Scenario) -> str:
         endings = simulate_many(each, ceasefire.seed, range(runs))["ending"]
         share = proportion(sum(ending == "survived" for ending in endings), runs)
-        return format_quantity(QUANTITIES[HOLDS], share.value, share.low, share.high)
+        return format_quantity(QUANTITIES[ONE_YEAR_SURVIVAL], share.value, share.low, share.high)
 
     index = scenario.parameter_set
     given = "the fixed parameters" if index is None else f"parameter set {index} alone"

@@ -143,7 +143,9 @@ def _leading_cases(experiment: Experiment, cases: list[Place]) -> list[Place]:
     facts = experiment.facts
     default_cases: list[Place] = []
     if facts.axis:
-        default_cases = [case for case in cases if _case_cell(experiment.layout, case).point == facts.named]
+        default_cases = [
+            case for case in cases if _case_cell(experiment.layout, case).point == facts.described_point
+        ]
     candidates = default_cases[:1]
     if len(cases) <= MOST_COLUMNS:
         return list(dict.fromkeys(candidates + cases))

@@ -161,7 +161,7 @@ class ChangeResults(ExperimentResults):
         before, after = self.stages
         names = {str(number): f"if {describe_settings(each)}" for number, each in enumerate(self.changes)}
         asked = [*asked_quantities(self.study), *quantities]
-        changed = run_table(after.source, after.wording, {CHANGE: names}, asked)
+        changed = run_table(after.source, after.facts, {CHANGE: names}, asked)
         return before_and_after(before.run_table(*asked), changed)
 
     @property
@@ -207,8 +207,8 @@ class ChangeResults(ExperimentResults):
         """Yield the rows of `tidy`."""
         estimates = self._estimates
         selection_by_name = selections(quantities, estimates.survival, own_outcomes=estimates.own_outcomes)
-        if self.chosen and not quantities:
-            selection_by_name |= self.chosen.selection
+        if self.quantity_answer and not quantities:
+            selection_by_name |= self.quantity_answer.selection
         for change, settings in enumerate(self.changes):
             change_column = {} if self._is_single else {CHANGE: _describe(settings)}
             for point, columns in framework_columns(self.study, self.results.table).items():
@@ -246,7 +246,7 @@ class ChangeResults(ExperimentResults):
 
     @cached_property
     def _estimates(self) -> ChangeEstimates:
-        facts = replace(self.results.wording, changes=self.changes)
+        facts = replace(self.results.facts, changes=self.changes)
         return ChangeEstimates(facts, self.after)
 
     @cached_property
@@ -276,7 +276,7 @@ class ChangeResults(ExperimentResults):
         """The new and the old value of each setting of a change that has several. The result names a single one."""
         if not self._is_single or len(self.changes[0]) == 1:
             return []
-        facts, lines = self.results.wording, []
+        facts, lines = self.results.facts, []
         for key, value in self.changes[0].items():
             line = f"{facts.with_actors(setting_label(key))}, new value: {value_name(key, value)}"
             is_known = key in self._old_values
@@ -315,9 +315,9 @@ class ChangeResults(ExperimentResults):
         """Yield the name of each column that a chosen quantity adds to the summary, with an estimate for each row."""
         points = self.results.table.points
         frameworks = distinct_labels(point.framework for point in points.values())
-        if not self.chosen:
+        if not self.quantity_answer:
             return
-        for name, selection in self.chosen.selection.items():
+        for name, selection in self.quantity_answer.selection.items():
             for point, framework in zip(points, frameworks, strict=True):
                 stem = f"{framework}_{name}" if len(points) > 1 else name
                 rows = [self._estimates.stages(selection, point, change) for change in self._estimates.ranked]
@@ -332,13 +332,13 @@ class ChangeResults(ExperimentResults):
     def _study_answer(self) -> Exhibit:
         if not self.over_assumptions:
             return super()._study_answer()
-        if not self.chosen or (self.study.quantity == "survival" and not self.study.baseline):
+        if not self.quantity_answer or (self.study.quantity == "survival" and not self.study.baseline):
             return self.usual_answer()
-        return answer_over_assumptions(self.chosen, self.over_assumptions)
+        return answer_over_assumptions(self.quantity_answer, self.over_assumptions)
 
     def _study_plot(self, ax: Axes | None) -> Axes:
-        if self.chosen and self.over_assumptions:
-            return plot_what_if(ax, self.chosen, self.over_assumptions)
+        if self.quantity_answer and self.over_assumptions:
+            return plot_what_if(ax, self.quantity_answer, self.over_assumptions)
         return super()._study_plot(ax)
 
     def _usual_plot(self, ax: Axes | None) -> Axes:
@@ -384,7 +384,7 @@ class ChangeResults(ExperimentResults):
     @property
     def _settings(self) -> str:
         """The settings of the comparison in words, for charts, with what the result does not say about the change."""
-        words = self.results.wording.settings
+        words = self.results.facts.settings
         replaced_keys = parameter_keys(self.results.study.settings) & parameter_keys(self.changes[0])
         listed_changes = long_list(describe_settings(self.changes[0]))
         if listed_changes or (long_list(words) and replaced_keys):
@@ -405,7 +405,7 @@ class ChangeResults(ExperimentResults):
     def _against_defaults(self) -> dict[str, str]:
         """The clauses that compare the abstract settings of a single change with their usual values."""
         is_usual_start = self._is_single and self.study.scenario == "baseline"
-        return self.results.wording.compared(self.changes[0]) if is_usual_start else {}
+        return self.results.facts.compared(self.changes[0]) if is_usual_start else {}
 
     def _condition(self, change: int = 0) -> str:
         """Return a change as a clause that can follow "if"."""

@@ -298,7 +298,7 @@ class ExperimentResults(Result):
         return event_frame(experiment, sources, events, baselines, workers)
 
     @cached_property
-    def _attempt(self) -> QuantityResults | BadInput | None:
+    def _quantity_answer_or_fault(self) -> QuantityResults | BadInput | None:
         """The answer about the study's quantity, or the reason why the runs allow none; None if it names none."""
         quantity = chosen_quantity(self.study)
         if not quantity:
@@ -313,14 +313,18 @@ class ExperimentResults(Result):
             return fault
 
     @property
-    def chosen(self) -> QuantityResults | None:
+    def quantity_answer(self) -> QuantityResults | None:
         """The answer about the quantity that the study names; None if it names none that its runs allow."""
-        return self._attempt if isinstance(self._attempt, QuantityResults) else None
+        return (
+            self._quantity_answer_or_fault
+            if isinstance(self._quantity_answer_or_fault, QuantityResults)
+            else None
+        )
 
     @cached_property
-    def _for_paper(self) -> QuantityResults:
+    def _paper_answer(self) -> QuantityResults:
         """The answer behind plain figures, captions and exported tables."""
-        return self.chosen or self.about(self._default_quantity, self.study.baseline)
+        return self.quantity_answer or self.about(self._default_quantity, self.study.baseline)
 
     @property
     def _default_quantity(self) -> str:
@@ -355,11 +359,11 @@ class ExperimentResults(Result):
         return answer_title(self.study)
 
     def _study_answer(self) -> Exhibit:
-        if self.chosen:
-            return self.chosen.answer()
+        if self.quantity_answer:
+            return self.quantity_answer.answer()
         answer = self.usual_answer()
-        if isinstance(self._attempt, BadInput):
-            fault = self._attempt
+        if isinstance(self._quantity_answer_or_fault, BadInput):
+            fault = self._quantity_answer_or_fault
             remark = f"This answer is not about “{fault.received}”, which is not {fault.allowed}."
             return replace(answer, warnings=[remark, *answer.warnings])
         return answer
@@ -393,18 +397,18 @@ class ExperimentResults(Result):
         '30-day survival of the cease-fire'
         """
         if plain or paired or kind != "auto":
-            return self._for_paper.plot(ax, plain=plain, paired=paired, kind=kind)
+            return self._paper_answer.plot(ax, plain=plain, paired=paired, kind=kind)
         return self._study_plot(ax)
 
     def _study_plot(self, ax: Axes | None) -> Axes:
         """Plot the study's ``quantity``, or else the usual one."""
-        axes: Axes = self.chosen.plot(ax) if self.chosen else self._usual_plot(ax)
+        axes: Axes = self.quantity_answer.plot(ax) if self.quantity_answer else self._usual_plot(ax)
         return axes
 
     def caption(self, *, paired: bool = False, latex: bool = False) -> str:
         """Return the caption of ``plot(plain=True)``; see `QuantityResults.caption`."""
-        return self._for_paper.caption(paired=paired, latex=latex)
+        return self._paper_answer.caption(paired=paired, latex=latex)
 
     def paper_table(self) -> Table:
         """Return the quantity of the answer at every design point, with a column for each factor."""
-        return self._for_paper.paper_table()
+        return self._paper_answer.paper_table()

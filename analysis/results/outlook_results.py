@@ -19,7 +19,7 @@ from analysis.charts.case_rows import Case
 from analysis.estimation.arms import BLOCK_COLUMN, YEAR, Arm
 from analysis.estimation.estimates import FEWEST_CHANGED_RUNS, Estimate, Paired
 from analysis.estimation.estimators import FEWEST_SETS, conditional_level
-from analysis.estimation.quantities import LASTS
+from analysis.estimation.quantities import SURVIVAL_TO_HORIZON, WAR_RISK_TO_HORIZON
 from analysis.estimation.quantity_text import UNMEANT
 from analysis.estimation.residuals import adjusted_survival
 from analysis.estimation.verdicts import SMALL_SHARE, Verdict, verdict_of
@@ -142,7 +142,8 @@ class OutlookResults(Result):
             runs_in_blocks = runs.assign(**{BLOCK_COLUMN: runs[COLUMN]})  # one block per parameter set
             arm = Arm(runs_in_blocks, self.days)
             odds[case] = Odds(
-                survival=conditional_level(LASTS, arm), war_risk=conditional_level("war-by", arm)
+                survival=conditional_level(SURVIVAL_TO_HORIZON, arm),
+                war_risk=conditional_level(WAR_RISK_TO_HORIZON, arm),
             )
         return odds
 

@@ -60,7 +60,7 @@ class QuantitySubject:
         points = sorted(ranged_points(facts).keys() & points_with_values)
         if not points:
             return None
-        point = facts.named if facts.axis and facts.named in points else points[0]
+        point = facts.described_point if facts.axis and facts.described_point in points else points[0]
         return RangeResults(facts, self.measure.name, point, baseline=self.baseline)
 
     @property

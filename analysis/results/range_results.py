@@ -57,7 +57,7 @@ class RangeResults(Result):
 
     Parameters
     ----------
-    wording : StudyNotes
+    facts : StudyNotes
         The study and its estimates.
     quantity, point
         As for `Results.what_matters`.
@@ -79,20 +79,24 @@ class RangeResults(Result):
 
     def __init__(
         self,
-        wording: StudyNotes,
+        facts: StudyNotes,
         quantity: str = "survival",
         point: int | None = None,
         source: Callable[[], ResultsFolder] | None = None,
         baseline: str = "",
     ) -> None:
-        facts = wording  # the keyword has its released name
+        facts = facts  # the keyword has its released name
         ranges_by_point = ranged_points(facts)
         if not ranges_by_point:
             raise BadInput(
                 "settings", facts.study.settings, "at least one range, such as reliability=between(0.15, 0.6)"
             )
         if point is None:
-            point = facts.named if facts.axis and facts.named in ranges_by_point else min(ranges_by_point)
+            point = (
+                facts.described_point
+                if facts.axis and facts.described_point in ranges_by_point
+                else min(ranges_by_point)
+            )
         self.point = whole_number("point", point)
         if self.point not in ranges_by_point:
             raise BadInput(

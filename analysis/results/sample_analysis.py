@@ -47,7 +47,7 @@ class Concluded:
     over: pd.DataFrame
     failed: int
     lines: list[str]
-    chosen: SensitivityResults | QuantityResults | None = None
+    quantity_answer: SensitivityResults | QuantityResults | None = None
     """The answer about the quantity that the study names, unless its points are complete parameter sets."""
     tables: dict[str, pd.DataFrame] = field(default_factory=dict)
     """The tables of the analyses, by name."""
@@ -83,8 +83,9 @@ def analyse_sample(stored: ResultsFolder) -> Concluded:
     lines += filter(None, [total_warning(study.outcomes[0])])
     tables["effect"] = with_parameters(effect_file(table), study)
     tables["over-sample"] = with_parameters(over, study)
-    chosen = _chosen_answer(stored)
-    return Concluded(study, with_cells(table), with_cells(over), failed, lines, chosen, tables)
+    return Concluded(
+        study, with_cells(table), with_cells(over), failed, lines, _quantity_answer(stored), tables
+    )
 
 
 def sampled_answer(
@@ -99,7 +100,7 @@ def sampled_answer(
     return Results.from_sample(stored).about(quantity, baseline)
 
 
-def _chosen_answer(stored: ResultsFolder) -> SensitivityResults | QuantityResults | None:
+def _quantity_answer(stored: ResultsFolder) -> SensitivityResults | QuantityResults | None:
     """Return the answer about the quantity that a study names, unless its points are complete parameter sets."""
     assert stored.study.sample is not None
     quantity = chosen_quantity(stored.study)

@@ -177,7 +177,7 @@ class SampledResults(ExperimentResults):
     def tables(self) -> dict[str, pd.DataFrame]:
         """Return the table of every analysis of the sample, by name. Reports and the working paper print them."""
         tables = dict(self.concluded.tables)
-        if chosen := self.concluded.chosen:
+        if chosen := self.concluded.quantity_answer:
             tables[chosen.file_stem] = chosen.tidy()
         if self.uncertainty:
             tables |= self.uncertainty.tables()
@@ -189,9 +189,9 @@ class SampledResults(ExperimentResults):
         return Results.from_sample(self._stored) if self._sample.method in OVER_SETS else None
 
     @property
-    def chosen(self) -> SensitivityResults | QuantityResults | None:  # type: ignore[override]
+    def quantity_answer(self) -> SensitivityResults | QuantityResults | None:  # type: ignore[override]
         """The answer about the quantity that the study names; None if it names none that its runs allow."""
-        return self.pooled.chosen if self.pooled else self.concluded.chosen
+        return self.pooled.quantity_answer if self.pooled else self.concluded.quantity_answer
 
     def _replayable(self) -> Results:
         """Return the `pooled` results, or raise `BadInput` for a sample whose runs cannot be replayed."""
@@ -258,7 +258,7 @@ class SampledResults(ExperimentResults):
     @property
     def _shown(self) -> Results | SensitivityResults | QuantityResults | None:
         """The result that is printed and plotted in place of the effect on the primary outcome."""
-        return self.pooled or self.concluded.chosen
+        return self.pooled or self.concluded.quantity_answer
 
     @property
     def _tabulated(self) -> Result | None:

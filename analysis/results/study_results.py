@@ -468,7 +468,7 @@ class Results(ExperimentResults):
         >>> results.run_table()["case"].unique().tolist()
         ['monitoring only', 'Ukraine alone', '0%', '50%', '100%']
         """
-        return run_table(self.source, self.wording, quantities=quantities)
+        return run_table(self.source, self.facts, quantities=quantities)
 
     @plain_arguments
     def estimate(
@@ -485,8 +485,8 @@ class Results(ExperimentResults):
         baseline : {"", "monitoring only", "Ukraine alone"}, default ""
             The baseline to compare with. The default gives what `tidy` lists.
         versus : int, optional
-            Another design point, for the paired difference from it. A relative change, such as "attacks-change", is
-            then measured from that point.
+            Another design point, for the paired difference from it. A relative change, such as
+            "major_attacks_change", is then measured from that point.
 
         Returns
         -------
@@ -501,7 +501,7 @@ class Results(ExperimentResults):
 
         Examples
         --------
-        >>> results.estimate("strikes", point=2).runs
+        >>> results.estimate("deep_strikes", point=2).runs
         20
         """
         points = {"point": point}
@@ -550,7 +550,7 @@ class Results(ExperimentResults):
         framework = scenario.get("framework") or {}
         half_life_days = float(framework.get("deployment.half_life_days", 0.0))
         return Uncertainty(
-            self.wording,
+            self.facts,
             parameters[varied_keys],
             half_life_days,
             origin=self._origin_note,
@@ -559,7 +559,7 @@ class Results(ExperimentResults):
 
     def _experiment(self) -> Experiment:
         notes = [self.what_if_note] if self.what_if_note else []
-        return Experiment.of(self.wording)._replace(
+        return Experiment.of(self.facts)._replace(
             notes=notes, reproduction=self.reproduction, origin=self._origin_note
         )
 
@@ -578,7 +578,7 @@ class Results(ExperimentResults):
     @cached_property
     def _usual(self) -> UsualAnswer | ThresholdAnswer:
         """The writer of the answer about survival."""
-        facts = self.wording
+        facts = self.facts
         if isinstance(facts, ThresholdSearch):
             return ThresholdAnswer(self._experiment(), facts)
         if isinstance(facts, Ranking):
@@ -624,7 +624,7 @@ class Results(ExperimentResults):
         """
         # Pass the folder lazily, because reading `source` raises an error if the runs are not stored.
         get_source = partial(getattr, self, "source")
-        return RangeResults(self.wording, quantity, point, source=get_source).titled(question)
+        return RangeResults(self.facts, quantity, point, source=get_source).titled(question)
 
     def summary(self) -> pd.DataFrame:
         """Return the main table: survival with its interval, the partners' contribution and the risk of direct war.
@@ -653,13 +653,13 @@ class Results(ExperimentResults):
         >>> results.summary().columns.tolist()
         ['survival', 'p05', 'p95', 'contribution', 'war']
         """
-        writer = self.uncertainty or self.wording
+        writer = self.uncertainty or self.facts
         table = writer.summary()
-        if not self.chosen or isinstance(self.wording, ThresholdSearch):
+        if not self.quantity_answer or isinstance(self.facts, ThresholdSearch):
             return table
-        for name, selection in self.chosen.selection.items():
+        for name, selection in self.quantity_answer.selection.items():
             if not self.uncertainty:
-                estimates = [self._summary_estimate(selection, line) for line in self.wording.summary_lines]
+                estimates = [self._summary_estimate(selection, line) for line in self.facts.summary_lines]
                 table = with_estimates(table, {name: estimates})
             elif name not in table.index:
                 estimate = selection.estimate(self.table, point=0)
@@ -688,12 +688,12 @@ class Results(ExperimentResults):
         """Yield the rows of `tidy`. A study with a target begins with the quantity ``threshold``."""
         factors_by_point = factors(self.study, self.table)
         baseline_comparisons = {}
-        facts = self.wording
+        facts = self.facts
         if isinstance(facts, ThresholdSearch):
             quantities = unpacked(quantities)
             if self.study.baseline and not quantities:
                 with suppress(BadInput):  # the answer says why the runs allow no estimate
-                    baseline_comparisons = self._for_paper.selection
+                    baseline_comparisons = self._paper_answer.selection
             if not quantities or "threshold" in quantities:
                 # The threshold belongs to no single value of the setting that was searched.
                 threshold_factors = factors_by_point[0] | {facts.setting: None}
@@ -710,8 +710,8 @@ class Results(ExperimentResults):
             ranked=bool(self.study.figure.ranking),
             own_outcomes=self.own_outcomes,
         )
-        if self.chosen and not quantities:
-            selections_by_name |= self.chosen.selection
+        if self.quantity_answer and not quantities:
+            selections_by_name |= self.quantity_answer.selection
         selections_by_name |= baseline_comparisons
         for point, factor_values in factors_by_point.items():
             for name, selection in selections_by_name.items():
@@ -752,7 +752,7 @@ class Results(ExperimentResults):
         from analysis.results.plots.survival_chart import plot_over_time
 
         self._check_plottable()
-        return plot_over_time(self.wording, "" if plain else self.finding(), ax)
+        return plot_over_time(self.facts, "" if plain else self.finding(), ax)
 
     @plain_arguments
     def typical(self, kind: str = "failure", point: int | None = None) -> TypicalFailure:
@@ -789,7 +789,7 @@ class Results(ExperimentResults):
             raise BadInput("kind", kind, '"failure"')
         if point is None:
             # On a numeric axis, take the point that the answer describes.
-            point = self.wording.named if self.wording.axis else 0
+            point = self.facts.described_point if self.facts.axis else 0
         point = whole_number("point", point)
         if point not in self.table.points:
             raise BadInput(
@@ -798,13 +798,13 @@ class Results(ExperimentResults):
         study = as_run(self.study, self._provenance)
         if study is None:
             raise CeasefireError(f"the typical failure cannot be replayed. {self.made_by}")
-        if self.wording.sets != CALIBRATED_SETS:
+        if self.facts.sets != CALIBRATED_SETS:
             raise CeasefireError(
                 "the typical failure cannot be replayed from a sampled study; use ceasefire.compare"
             )
         from analysis.results.typical import TypicalFailure  # loads the engine
 
-        return TypicalFailure(self.wording, point, self._reproduction, study)
+        return TypicalFailure(self.facts, point, self._reproduction, study)
 
     def _reproduction(self) -> Reproduction:
         return self.reproduction()
@@ -824,7 +824,7 @@ class Results(ExperimentResults):
         return Reproduction.of_study(study, provenance, change, options)
 
     @cached_property
-    def wording(self) -> MainTable:
+    def facts(self) -> MainTable:
         """The facts of the study that its answers use: the names of the cases, the notes and the main table."""
         sets_noun = SAMPLED_SETS.get(self._sampling_method, CALIBRATED_SETS)
         study = self.study
@@ -1308,11 +1308,11 @@ class Results(ExperimentResults):
     def _effects_caption(self, estimates: OutcomeEstimates, latex: bool = False) -> str:
         panel, _ = self._panel(estimates.outcome)
         description = (
-            f"{self.study.title}. {panel.size} runs per point {self.wording.basis_words}, "
+            f"{self.study.title}. {panel.size} runs per point {self.facts.basis_words}, "
             f"{CONFIDENCE:.0%} Monte Carlo intervals, seed {self.study.seed}; outcome: {estimates.outcome}."
         )
         return caption_text(
-            [description, total_warning(estimates.column), *self.wording.caveats, NO_FORECAST], latex
+            [description, total_warning(estimates.column), *self.facts.caveats, NO_FORECAST], latex
         )
 
     def caption(self, outcome: str | None = None, *, paired: bool = False, latex: bool = False) -> str:

@@ -76,17 +76,17 @@ class TypicalFailure(Result):
 
     def __init__(
         self,
-        wording: StudyNotes,
+        facts: StudyNotes,
         point: int,
         reproduction: Callable[[], Reproduction],
         study: Study | None = None,
     ) -> None:
-        self._wording, self._point, self._repeat_study = wording, point, reproduction
-        study, runs = study or wording.study, wording.table.points[point].arms[OWN].frame
+        self._facts, self._point, self._repeat_study = facts, point, reproduction
+        study, runs = study or facts.study, facts.table.points[point].arms[OWN].frame
         self._count, failures = len(runs), runs[runs["ending"] != "survived"]
         if failures.empty:
             raise CeasefireError(
-                f"there is no failure to describe: every cease-fire lasted {wording.period} {self._place} "
+                f"there is no failure to describe: every cease-fire lasted {facts.period} {self._place} "
                 f"({counted(len(runs), 'run')})"
             )
         endings = zip(failures["ending"], failures["abrogated_by"], strict=True)
@@ -123,10 +123,10 @@ class TypicalFailure(Result):
 
     @property
     def _place(self) -> str:
-        wording, point = self._wording, self._point
-        if "framework" in wording.table.parameters:
-            return wording.at(point)
-        return f"under {wording.subject(point)} {wording.at(point)}".rstrip()
+        facts, point = self._facts, self._point
+        if "framework" in facts.table.parameters:
+            return facts.at(point)
+        return f"under {facts.subject(point)} {facts.at(point)}".rstrip()
 
     @cached_property
     def _shares(self) -> dict[str, Estimate]:
@@ -153,23 +153,23 @@ class TypicalFailure(Result):
 
     def answer(self) -> Exhibit:
         """Return how common this kind of failure is, and the story of the run."""
-        wording = self._wording
-        survival = wording.table.row(wording.table.survival, self._point).value
+        facts = self._facts
+        survival = facts.table.row(facts.table.survival, self._point).value
         sentences = [
             *self._commonest(),
-            f"Of all cease-fires, {format_percent(survival)} last {wording.period}.",
+            f"Of all cease-fires, {format_percent(survival)} last {facts.period}.",
         ]
         return Exhibit(
             question="How does a cease-fire typically fail?",
             results=sentences,
             heads=["ending", "share of failures\n(95% interval)"],
             rows=[(name, _percent(each)) for name, each in self._shares.items()],
-            given=setting_lines(wording),
+            given=setting_lines(facts),
             caveats=[ADJUSTED, CAVEAT],
             source=f"{counted(len(self._failures), 'failure')} in {counted(self._count, 'run')} "
-            f"{wording.basis_words}, seed {self.seed}. {NO_FORECAST} Brackets show only simulation noise.",
+            f"{facts.basis_words}, seed {self.seed}. {NO_FORECAST} Brackets show only simulation noise.",
             story=self._story,
-        ).with_notes(wording.assumed)
+        ).with_notes(facts.assumed)
 
     def _commonest(self) -> list[str]:
         """Return the sentences on how common this kind of failure is, and when it comes."""
@@ -181,7 +181,7 @@ class TypicalFailure(Result):
         count, *others = self._failures["kind"].value_counts()
         rank = "one of the commonest failures" if count in others else "the commonest failure"
         return [
-            f"{self._wording.opening}, {rank} {self._place} is {kind}, "
+            f"{self._facts.opening}, {rank} {self._place} is {kind}, "
             f"which ends {count:,} of the {len(self._failures):,} runs that fail.",
             f"The median failure of this kind comes on day {day}, as in the run described below.",
         ]

@@ -31,7 +31,7 @@ from analysis.estimation.arms import common_arms
 from analysis.estimation.estimate_table import CONTRIBUTION, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
 from analysis.estimation.estimates import Estimate, rate
 from analysis.estimation.estimators import FEWEST_SETS, difference, level, set_draws
-from analysis.estimation.quantities import HOLDS
+from analysis.estimation.quantities import ONE_YEAR_SURVIVAL
 from analysis.estimation.vocabulary import Measure
 from analysis.results.result import EstimateRow, Result
 from analysis.sensitivity.harm import (
@@ -65,12 +65,12 @@ class _Row(NamedTuple):
 
 
 ROWS = {
-    "contribution": _Row(f"{CONTRIBUTION}, points", HOLDS, OWN, UKRAINE_ALONE),
-    "gain": _Row("gain over monitoring only, points", HOLDS, OWN, MONITORING_ONLY),
+    "contribution": _Row(f"{CONTRIBUTION}, points", ONE_YEAR_SURVIVAL, OWN, UKRAINE_ALONE),
+    "gain": _Row("gain over monitoring only, points", ONE_YEAR_SURVIVAL, OWN, MONITORING_ONLY),
     "war": _Row("risk of direct war per year", WAR, OWN, ""),
-    "holds": _Row("survival under the framework", HOLDS, OWN, ""),
-    "holds-ukraine-alone": _Row("survival with Ukraine alone", HOLDS, UKRAINE_ALONE, ""),
-    "holds-monitoring-only": _Row("survival with monitoring only", HOLDS, MONITORING_ONLY, ""),
+    "holds": _Row("survival under the framework", ONE_YEAR_SURVIVAL, OWN, ""),
+    "holds-ukraine-alone": _Row("survival with Ukraine alone", ONE_YEAR_SURVIVAL, UKRAINE_ALONE, ""),
+    "holds-monitoring-only": _Row("survival with monitoring only", ONE_YEAR_SURVIVAL, MONITORING_ONLY, ""),
 }
 """The rows that have a spread over parameter sets."""
 MOST_MARKERS = 3
@@ -89,7 +89,7 @@ class Uncertainty(Result):
 
     Parameters
     ----------
-    wording : StudyNotes
+    facts : StudyNotes
         The estimates of a single design point whose parameter sets are the sampled points.
     parameters : pandas.DataFrame
         The varied parameters, indexed by the number of the set.
@@ -121,15 +121,15 @@ class Uncertainty(Result):
 
     def __init__(
         self,
-        wording: StudyNotes,
+        facts: StudyNotes,
         parameters: pd.DataFrame,
         deployment_days: float = 0.0,
         origin: str = "",
         source: ResultsFolder | None = None,
     ) -> None:
         self._origin, self._source = origin, source
-        self._wording, self._parameters, self._deployment_days = wording, parameters, deployment_days
-        arms = wording.table.points[0].arms
+        self._facts, self._parameters, self._deployment_days = facts, parameters, deployment_days
+        arms = facts.table.points[0].arms
         self._arms = dict(zip(arms, common_arms(arms.values()), strict=True))
 
     @property
@@ -200,8 +200,8 @@ class Uncertainty(Result):
 
     @cached_property
     def _comparison(self) -> Comparison:
-        experiment = Experiment.of(self._wording)
-        return Comparison(experiment, experiment.factorial(HOLDS))
+        experiment = Experiment.of(self._facts)
+        return Comparison(experiment, experiment.factorial(ONE_YEAR_SURVIVAL))
 
     def answer(self) -> Exhibit:
         """Return the partners' contribution with its spread over all assumptions, and where they do harm."""
@@ -227,7 +227,7 @@ class Uncertainty(Result):
 
     def _numbers(self) -> Iterator[NumberRow]:
         """Yield each quantity's mean and median over all assumptions, the shares of harm and help, and the cases."""
-        medians, table = self.summary()["median"], self._wording.table
+        medians, table = self.summary()["median"], self._facts.table
         for _, name, estimate in self.estimate_rows():
             if name in SHARES_OF_SETS:
                 words = SHARES_OF_SETS[name]
@@ -241,7 +241,7 @@ class Uncertainty(Result):
             yield mean
             median = Estimate(medians[name])
             yield mean._replace(case={"statistic": "median"}, estimate=median, key=f"{mean.key}_median")
-        yield from outcome_rows(Experiment.of(self._wording))
+        yield from outcome_rows(Experiment.of(self._facts))
         yield from self._comparison.cases.numbers()
 
     def _row(self, name: str) -> dict[str, float]:
@@ -310,7 +310,7 @@ class Uncertainty(Result):
         matplotlib.axes.Axes
             The axes with the plot.
         """
-        axes = mark_as_model(axes_or_new(ax, SIZE), self._wording.caveats)
+        axes = mark_as_model(axes_or_new(ax, SIZE), self._facts.caveats)
         axes.set(xlabel="Percentile of the parameter sets, Monte Carlo noise removed", xlim=(0, 100))
         axes.set_ylabel(f"{capital(CONTRIBUTION)} to survival\nof the cease-fire, percentage points")
         axes.spines[["top", "right"]].set_visible(False)

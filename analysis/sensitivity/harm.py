@@ -12,7 +12,7 @@ import pandas as pd
 from analysis.estimation.arms import YEAR, Arm, select_runs
 from analysis.estimation.estimates import CONFIDENCE, Floats, Paired
 from analysis.estimation.estimators import set_draws
-from analysis.estimation.quantities import HOLDS
+from analysis.estimation.quantities import ONE_YEAR_SURVIVAL
 from experiments.uncertainty.parameter_sets import COLUMN
 
 MARGIN = 0.05
@@ -33,7 +33,7 @@ ENDINGS = {
 def contribution_draws(plan: Arm, ukraine_alone: Arm) -> pd.DataFrame:
     """Return posterior draws of the partners' true contribution, with a column for each set that has enough runs."""
     sets = np.unique(np.asarray(plan.runs[COLUMN]))
-    draws = set_draws(HOLDS, [plan], [ukraine_alone], DRAWS_PER_SET * len(sets))
+    draws = set_draws(ONE_YEAR_SURVIVAL, [plan], [ukraine_alone], DRAWS_PER_SET * len(sets))
     return pd.DataFrame(draws, columns=sets).dropna(axis=1) if draws.size else pd.DataFrame()
 
 

@@ -13,7 +13,7 @@ from analysis.estimation.arms import YEAR, Arm
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference, level
 from analysis.estimation.goal import LIMIT, Goal, Limit
-from analysis.estimation.quantities import HOLDS
+from analysis.estimation.quantities import ONE_YEAR_SURVIVAL
 from analysis.talks.package_exhibit import BlockedTerm
 from environment.errors import BadInput
 from environment.talks.packages import EUROPE, PARTIES, PRINCIPALS, UKRAINE, US, is_given, issues
@@ -138,7 +138,7 @@ class Packages:
         for other in (other for other in self._neighbours(place) if among[other] and is_more_durable[other]):
             number = int((choices[other] != choices[place]).argmax())
             issue = issues()[number]
-            added = difference(HOLDS, self.arm(other), self.arm(place))
+            added = difference(ONE_YEAR_SURVIVAL, self.arm(other), self.arm(place))
             blocked.append(
                 BlockedTerm(
                     issue.name, issue.options[choices[other, number]].name, added, self._blockers(other)

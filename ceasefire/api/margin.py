@@ -87,7 +87,7 @@ def run_to_margin(
 
 def _estimates(study: Study, execution: Execution) -> list[Estimate]:
     """Run a study, and return its levels of survival or, for a what-if or a ranking, their changes."""
-    from analysis.estimation.quantities import HOLDS, LASTS
+    from analysis.estimation.quantities import ONE_YEAR_SURVIVAL, SURVIVAL_TO_HORIZON
     from ceasefire.api.changes import WhatIf
 
     job: Any = WhatIf(study, execution) if study.changes else Sweep(study, execution)
@@ -97,7 +97,11 @@ def _estimates(study: Study, execution: Execution) -> list[Estimate]:
     check_complete(results.folder, failed)
     if study.changes:
         before, after = results.results.table, results.after
-        survival = LASTS if LASTS in (before.survival, after.survival) else HOLDS
+        survival = (
+            SURVIVAL_TO_HORIZON
+            if SURVIVAL_TO_HORIZON in (before.survival, after.survival)
+            else ONE_YEAR_SURVIVAL
+        )
         return [_change(survival, after.points[point], at) for point, at in before.points.items()]
     table = results.table
     if study.figure.ranking:

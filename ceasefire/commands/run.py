@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from analysis.estimation.quantities import HEADLINE
+from analysis.estimation.quantities import HEADLINE, ONE_YEAR_SURVIVAL
 from analysis.estimation.quantity_text import describe_period, format_quantity
 from analysis.estimation.single_run import single_run_values
 from analysis.one_run.summary import describe_parameters, outcome_lines
@@ -108,10 +108,10 @@ def headline_lines(scenario: Scenario, arms: Mapping[str, Mapping[str, Outcome]]
     values = [single_run_values(outcomes, days) for outcomes in arms.values()]
     body = []
     for measure in HEADLINE:
-        if measure.key == "holds":
+        if measure.key == ONE_YEAR_SURVIVAL:
             words = f"it lasted {describe_period(days)}"
             cells = [
-                _ended(outcomes, each["holds"] > 0)
+                _ended(outcomes, each[ONE_YEAR_SURVIVAL] > 0)
                 for each, outcomes in zip(values, arms.values(), strict=True)
             ]
         else:

@@ -71,7 +71,7 @@ def _further_tables(results: Results, sections: Sequence[str]) -> Iterator[str]:
     from analysis.results.sections.effect_sections import build_sections
 
     study = results.study
-    yield from detail_tables(results.wording)
+    yield from detail_tables(results.facts)
     yield from (section.text() for section in build_sections(results, sections))
     if (compared := alternatives_table(study, results.core_runs, results.table)) is not None:
         yield alternatives_text(compared, study.outcomes[0])

@@ -36,7 +36,7 @@ def band_line(row: Mapping[Any, Any]) -> str:
 def print_sampled(results: SampledResults) -> None:
     """Print every table of a sampled study."""
     texts = [*harm_tables(results.uncertainty)] if results.uncertainty else []
-    for text in (*texts, *(detail_tables(results.pooled.wording) if results.pooled else ())):
+    for text in (*texts, *(detail_tables(results.pooled.facts) if results.pooled else ())):
         print(text, "", sep="\n")
     concluded = results.concluded
     study = concluded.study

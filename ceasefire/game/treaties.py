@@ -15,7 +15,7 @@ import numpy as np
 from agents.talks.preferences import Floats
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimates import Estimate
-from analysis.estimation.quantities import ATTACKS, LASTS, QUANTITIES, columns_needed
+from analysis.estimation.quantities import ATTACKS, QUANTITIES, SURVIVAL_TO_HORIZON, columns_needed
 from analysis.estimation.quantity_estimates import estimate, estimate_change
 from analysis.estimation.residuals import RESIDUAL_COLUMNS
 from environment.errors import BadInput, nearest
@@ -90,7 +90,7 @@ RESPONSES = ("decline", "support", "force")
 DAYS = 1095
 RUNS = 400
 MEASURES = {
-    "survival": LASTS,
+    "survival": SURVIVAL_TO_HORIZON,
     "war_risk": "war-by",
     "cost": "cost",
     "attacks": ATTACKS,

@@ -19,7 +19,7 @@ from analysis.estimation.estimate_table import (
 )
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference
-from analysis.estimation.quantities import COMMITMENTS_KEPT, HOLDS
+from analysis.estimation.quantities import COMMITMENTS_KEPT, ONE_YEAR_SURVIVAL
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.sweeps import comparison
 from ceasefire.page.request import CeasefireRequest
@@ -73,8 +73,8 @@ def framework_estimates(runs: int = RUNS, known: Known | None = None) -> dict[st
     table = results_in_memory(study, known).table
     return {
         name: {
-            **{key: row_as_json(table.row(key, point)) for key in (HOLDS, WAR)},
-            "more": row_as_json(table.between(HOLDS, point, 0)),
+            **{key: row_as_json(table.row(key, point)) for key in (ONE_YEAR_SURVIVAL, WAR)},
+            "more": row_as_json(table.between(ONE_YEAR_SURVIVAL, point, 0)),
         }
         for point, name in enumerate(names)
     }
@@ -98,9 +98,9 @@ def arm_estimates(table: EstimateTable, usual: EstimateTable) -> dict[str, dict[
     found, before = {}, arms_of(usual)
     for name, runs in arms_of(table).items():
         holds, attacks, kept = (
-            table.row(key, 0, arm=ARMS[name]) for key in (HOLDS, ATTACKS, COMMITMENTS_KEPT)
+            table.row(key, 0, arm=ARMS[name]) for key in (ONE_YEAR_SURVIVAL, ATTACKS, COMMITMENTS_KEPT)
         )
-        more = difference(HOLDS, runs, before[name])
+        more = difference(ONE_YEAR_SURVIVAL, runs, before[name])
         endings = np.asarray(runs.runs["ending"])
         found[name] = {
             "holds": as_json(holds.value, holds.low, holds.high),
@@ -116,7 +116,9 @@ def arm_estimates(table: EstimateTable, usual: EstimateTable) -> dict[str, dict[
 def main_estimates(table: EstimateTable, usual: EstimateTable) -> dict[str, Any]:
     """Return `arm_estimates`, and the gains and the risk of direct war with their 90% intervals."""
     own = arms_of(table)["plan"]
-    rows = {key: table.row(HOLDS, 0, baseline) for key, baseline in GAINS.items()} | {WAR: table.row(WAR, 0)}
+    rows = {key: table.row(ONE_YEAR_SURVIVAL, 0, baseline) for key, baseline in GAINS.items()} | {
+        WAR: table.row(WAR, 0)
+    }
     return {
         "draws": len(np.unique(own.runs[COLUMN])),
         "runs": len(own),
@@ -131,8 +133,8 @@ def intervals(table: EstimateTable) -> dict[str, str]:
     def text(row: Estimate) -> str:
         return "" if math.isnan(row.p05) else f"{format_points(row.p05)} to {format_points(row.p95)}"
 
-    levels = {name: text(table.row(HOLDS, 0, arm=arm)) for name, arm in ARMS.items()}
-    return levels | {key: text(table.row(HOLDS, 0, baseline)) for key, baseline in GAINS.items()}
+    levels = {name: text(table.row(ONE_YEAR_SURVIVAL, 0, arm=arm)) for name, arm in ARMS.items()}
+    return levels | {key: text(table.row(ONE_YEAR_SURVIVAL, 0, baseline)) for key, baseline in GAINS.items()}
 
 
 def yearly_violations(arm: Arm, suffix: str = "") -> dict[str, float]:

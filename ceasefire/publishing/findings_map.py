@@ -55,6 +55,6 @@ def response_map(results: Results) -> bytes:
         )
         caption = (
             "One-year survival under the plan minus that with Ukraine alone, in percentage points. Brackets, where "
-            f"runs suffice: 95% Monte Carlo intervals ({study.runs} runs {results.wording.basis_words})."
+            f"runs suffice: 95% Monte Carlo intervals ({study.runs} runs {results.facts.basis_words})."
         )
         return captioned(figure, NAME, title, caption, caption)[f"{NAME}.png"]

@@ -11,7 +11,7 @@ from docx import Document
 import ceasefire
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimators import conditional_level
-from analysis.estimation.quantities import LASTS
+from analysis.estimation.quantities import SURVIVAL_TO_HORIZON
 from analysis.results.outlook_results import News, check_matches
 from benchmarks.beliefs import logged_futures
 from experiments.compiled import simulate_many
@@ -51,7 +51,9 @@ def test_the_interval_weights_parameter_sets_by_their_matches():
     sets = np.repeat(np.arange(60), [2] * 20 + [50] * 40)
     runs = pd.DataFrame({"parameter_set": sets, "block": sets, "days_survived": 1.0})
     assert (
-        conditional_level(LASTS, Arm(runs.assign(ending=np.where(sets < 20, "collapse", "survived")))).p05
+        conditional_level(
+            SURVIVAL_TO_HORIZON, Arm(runs.assign(ending=np.where(sets < 20, "collapse", "survived")))
+        ).p05
         > 0.9
     )
 

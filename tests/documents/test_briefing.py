@@ -16,7 +16,7 @@ import pytest
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate
-from analysis.estimation.quantities import HOLDS, QUANTITIES, SPARED
+from analysis.estimation.quantities import MAJOR_ATTACKS_PREVENTED, ONE_YEAR_SURVIVAL, QUANTITIES
 from analysis.estimation.quantity_estimates import estimate, estimate_change
 from ceasefire.api.briefings import loopholes
 from ceasefire.api.precomputed_briefings import cited_groups, simulate
@@ -67,7 +67,7 @@ def briefing_of(
         rows["holds", violator, UKRAINE_ACTS] = row_of(0.8, 0.75, 0.85)
         rows[REACH, violator, "half"] = row_of(*changes.get("reach", (0.27, 0.21, 0.36)))
         for value, ends in changes.get("spared", {}).items():
-            rows[SPARED, violator, reliable(value)] = row_of(*ends)
+            rows[MAJOR_ATTACKS_PREVENTED, violator, reliable(value)] = row_of(*ends)
         for name in ("war", "holds"):
             for case, ends in changes.get(f"{name}_changes", {}).items():
                 rows[f"{CHANGE}-{name}", violator, case] = row_of(*ends)
@@ -158,7 +158,10 @@ def test_a_conclusion_must_hold_over_the_parameter_sets_too():
 
 
 def test_the_draws_in_an_assessment_are_not_shown(monkeypatch):
-    draws = {key: {"values": [0.2, 0.5, 0.9], "error": 0.01} for key in (HOLDS, "holds-alone", "gained")}
+    draws = {
+        key: {"values": [0.2, 0.5, 0.9], "error": 0.01}
+        for key in (ONE_YEAR_SURVIVAL, "holds-alone", "gained")
+    }
     text = page_of(Assessment.read(json.dumps({"draws": draws, "loopholes": ["One."]})), monkeypatch)
     assert "One." in text and text == page_of(Assessment(["One."]), monkeypatch)
 
@@ -167,10 +170,10 @@ def test_the_draws_in_an_assessment_are_not_shown(monkeypatch):
 def test_a_precomputed_briefing_has_the_headline_of_compare(default_comparison):
     made, table = shipped.load("multi-tier"), default_comparison.table
     expected = {
-        (HOLDS, AGREED): table.row(HOLDS, 0),
-        (HOLDS, OBSERVE_ONLY): table.row(HOLDS, 0, arm=MONITORING_ONLY),
-        (HOLDS, UKRAINE_ACTS): table.row(HOLDS, 0, arm=UKRAINE_ALONE),
-        (CONTRIBUTION_KEY, AGREED): table.row(HOLDS, 0, UKRAINE_ALONE),
+        (ONE_YEAR_SURVIVAL, AGREED): table.row(ONE_YEAR_SURVIVAL, 0),
+        (ONE_YEAR_SURVIVAL, OBSERVE_ONLY): table.row(ONE_YEAR_SURVIVAL, 0, arm=MONITORING_ONLY),
+        (ONE_YEAR_SURVIVAL, UKRAINE_ACTS): table.row(ONE_YEAR_SURVIVAL, 0, arm=UKRAINE_ALONE),
+        (CONTRIBUTION_KEY, AGREED): table.row(ONE_YEAR_SURVIVAL, 0, UKRAINE_ALONE),
         ("war", AGREED): table.row("war", 0),
     }
     for (key, case), row in expected.items():
@@ -618,8 +621,8 @@ def test_a_precomputed_briefing_simulates_only_the_arms_that_it_cites():
 def test_a_briefing_has_the_numbers_of_its_runs():
     measured = simulate(brief_study("observe-only", {}, 8, 1))
     runs = over_sets(simulate_many, resolve("observe-only"), 1, range(8))
-    expected = estimate(QUANTITIES[HOLDS], Arm({**runs, "replication": np.arange(8)}))
-    assert measured.get(HOLDS, "marginally", AGREED).value == pytest.approx(expected.value)
+    expected = estimate(QUANTITIES[ONE_YEAR_SURVIVAL], Arm({**runs, "replication": np.arange(8)}))
+    assert measured.get(ONE_YEAR_SURVIVAL, "marginally", AGREED).value == pytest.approx(expected.value)
 
 
 @pytest.mark.usefixtures("unrendered")

@@ -19,7 +19,7 @@ import pytest
 from click.testing import CliRunner, Result
 
 import ceasefire
-from analysis.estimation.quantities import LASTS, QUANTITIES
+from analysis.estimation.quantities import QUANTITIES, SURVIVAL_TO_HORIZON
 from analysis.estimation.quantity_estimates import estimate_change
 from analysis.formats.rendering import typeset
 from analysis.storage.results_folder import open_results
@@ -895,7 +895,9 @@ def test_damaged_and_unfinished_studies_are_refused(main_study, tmp_path):
 
 def test_a_difference_between_points_is_paired(built):
     table = built.studies["reliability"].table
-    expected = estimate_change(QUANTITIES[LASTS], *(table.points[point].arms[""] for point in (9, 2)))
+    expected = estimate_change(
+        QUANTITIES[SURVIVAL_TO_HORIZON], *(table.points[point].arms[""] for point in (9, 2))
+    )
     assert built.numbers["reliability.rest.marginally"].value == pytest.approx(expected.value)
 
 

@@ -174,7 +174,9 @@ def test_a_stored_explanation_keeps_its_question_and_its_numbers(tmp_path):
     answer = results.displayed()
     assert answer.question.startswith("Why does the number of major attacks under the plan fall")
     assert "run `ceasefire effects sweep --why --quantity major_attacks --runs 8`." in answer.advice[0]
-    assert results.chosen.tidy()["estimate"].head(2).tolist() == pytest.approx([1.64, 1.55], abs=0.005)
+    assert results.quantity_answer.tidy()["estimate"].head(2).tolist() == pytest.approx(
+        [1.64, 1.55], abs=0.005
+    )
 
 
 @pytest.mark.slow

@@ -34,7 +34,7 @@ def test_a_why_folder_keeps_its_question_and_its_explanation():
     explanation = answer_files(why.folder)
     opened = ceasefire.load(why.folder)
     assert opened.displayed().question == why.displayed().question
-    assert opened.chosen.tidy()["estimate"][0] == pytest.approx(9.3 - 3 * 0.87)
+    assert opened.quantity_answer.tidy()["estimate"][0] == pytest.approx(9.3 - 3 * 0.87)
     assert printed("effects", str(why.folder)).strip() == str(opened)
     command = opened.answer().advice[0].partition("run `ceasefire ")[2].removesuffix("`.")
     assert printed(*shlex.split(command)).startswith(str(why))
@@ -63,7 +63,7 @@ def test_a_further_quantity_that_the_runs_or_the_baseline_do_not_allow_spoils_no
         "answer": {"also": ["wrong_findings", "survival_ukraine_alone"]},
     }
     results = ceasefire.sweep(study, baseline="Ukraine alone", runs=80, **QUIET)
-    assert results.chosen.tidy()["estimate"].tolist() == pytest.approx([420, 1155, 0.377, 0.377])
+    assert results.quantity_answer.tidy()["estimate"].tolist() == pytest.approx([420, 1155, 0.377, 0.377])
     assert any("no estimate" in note and "wrong side" in note for note in results.answer().notes)
 
 

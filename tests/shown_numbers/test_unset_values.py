@@ -38,6 +38,6 @@ def test_a_setting_that_is_swept_with_its_unset_value_has_no_slope_and_no_axis(n
 
 def test_a_threshold_is_sought_only_among_the_values_that_are_set(tmp_path):
     results = swept(STUDIES["believed_reliability"] | {"target": {"survival": 0.5}}, tmp_path)
-    assert [*results.wording.tested.values()] == [0.2, 0.6, 0.9]
+    assert [*results.facts.tested.values()] == [0.2, 0.6, 0.9]
     assert "-100%" not in results.displayed().text(everything=True)
     assert results.plot().get_xlim()[0] > -0.5 * results.plot().get_xlim()[1]

@@ -9,7 +9,7 @@ from analysis.answers.cases import Cases
 from analysis.charts.case_rows import Case
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimate_table import OWN, UKRAINE_ALONE
-from analysis.estimation.quantities import HOLDS
+from analysis.estimation.quantities import ONE_YEAR_SURVIVAL
 from analysis.estimation.range_effects import range_effects
 from analysis.results.study_results import Results
 from ceasefire.api.in_memory import results_in_memory
@@ -89,7 +89,7 @@ def planted(own, shared, seed=1, runs=2000, **options):
     frame = pd.DataFrame({"replication": range(runs), "ending": "survived", "days_survived": 365.0})
     frame["parameter_set"] = [set_index(seed, k) for k in range(runs)]
     arms = {name: Arm(frame.assign(year_residual=1 - values)) for name, values in survival.items()}
-    return range_effects(arms, HOLDS, RANGED_KEYS, RANGED_KEYS[1:], seed, **options)
+    return range_effects(arms, ONE_YEAR_SURVIVAL, RANGED_KEYS, RANGED_KEYS[1:], seed, **options)
 
 
 def with_target(results, **target):
@@ -105,7 +105,7 @@ def simulated(runs=40, days=60, fixed_parameters=True, **fields):
 
 def ranking_of(results):
     """Return the design points of a comparison, ranked by survival."""
-    facts, table = results.wording, results.table
+    facts, table = results.facts, results.table
     cases = {
         point: Case(
             facts.subject(point), table.row(table.survival, point), war_risk=table.get(facts.risk_key, point)

@@ -99,7 +99,7 @@ def sweeps() -> Entries:
         frameworks=["plan", "none"], parameters={"incentive": ["medium", "high"]}, runs=8, days=30
     )
     yield "Frameworks and incentives", grid
-    yield "A design point in a sentence", grid.wording.at(1)
+    yield "A design point in a sentence", grid.facts.at(1)
     three = {"reliability": [0.1, 0.9], "arrival_hours": [12, 72], "bad_faith": [0, 0.6]}
     yield "Three factors", simulated(parameters=three)
 

@@ -20,7 +20,7 @@ from analysis.estimation.estimate_table import (
 )
 from analysis.estimation.estimates import NOTHING, Estimate
 from analysis.estimation.estimators import linear_combination
-from analysis.estimation.quantities import HOLDS, LASTS, QUANTITIES
+from analysis.estimation.quantities import ONE_YEAR_SURVIVAL, QUANTITIES, SURVIVAL_TO_HORIZON
 
 BEFORE = "before"
 AFTER = "after"
@@ -46,7 +46,11 @@ class ChangeEstimates:
     @property
     def survival(self) -> str:
         """The key of survival to the longer horizon."""
-        return LASTS if LASTS in (self.facts.table.survival, self.after.survival) else HOLDS
+        return (
+            SURVIVAL_TO_HORIZON
+            if SURVIVAL_TO_HORIZON in (self.facts.table.survival, self.after.survival)
+            else ONE_YEAR_SURVIVAL
+        )
 
     @property
     def own_outcomes(self) -> tuple[str, ...]:
@@ -73,7 +77,7 @@ class ChangeEstimates:
     def answer_arms(self) -> list[tuple[int, str]]:
         """The (design point, arm) pairs whose difference in survival is the main result."""
         points = list(self.facts.table.points)
-        main_point = self.facts.named
+        main_point = self.facts.described_point
         if len(points) == 2:
             first, second = points
             return [(second, OWN), (first, OWN)]

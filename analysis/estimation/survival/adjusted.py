@@ -3,8 +3,8 @@
 The estimates subtract residuals from the drawn endings, which a curve of drawn endings would contradict. The curves
 here keep the drawn timing of each ending and scale its incidence, separately within and after the first year:
 
-- Survival passes through the ``holds`` estimate at one year and the ``lasts`` estimate at the horizon.
-- Direct war reaches the ``war-by`` estimate at the horizon. Abrogation has no residual and stays as drawn. Collapse is
+- Survival passes through its estimates at one year and at the horizon.
+- Direct war reaches its estimated risk at the horizon. Abrogation has no residual and stays as drawn. Collapse is
   the remainder, so the three endings and survival add up to 1 on every day.
 - An ending that has a share but was never drawn rises in a straight line.
 
@@ -30,7 +30,12 @@ from analysis.estimation.estimates import (
     wilson_interval,
 )
 from analysis.estimation.even_spread import error_factor
-from analysis.estimation.quantities import HOLDS, LASTS, QUANTITIES, WAR_BY
+from analysis.estimation.quantities import (
+    ONE_YEAR_SURVIVAL,
+    QUANTITIES,
+    SURVIVAL_TO_HORIZON,
+    WAR_RISK_TO_HORIZON,
+)
 from analysis.estimation.quantity_estimates import estimate
 from analysis.estimation.reported import is_same
 from analysis.estimation.residuals import YEAR_RESIDUAL
@@ -85,7 +90,11 @@ def adjusted_curves(arm: Arm, days: Floats) -> dict[str, Band]:
     bands = {name: _band(samples, count) for name, samples in shares.items()}
     if YEAR_RESIDUAL in arm.runs:
         bands[ALIVE] = _with_even_spread(bands[ALIVE], arm, days, ends)
-        anchors = [(ALIVE, HOLDS, ends[0]), (ALIVE, LASTS, ends[-1]), (DIRECT_WAR, WAR_BY, ends[-1])]
+        anchors = [
+            (ALIVE, ONE_YEAR_SURVIVAL, ends[0]),
+            (ALIVE, SURVIVAL_TO_HORIZON, ends[-1]),
+            (DIRECT_WAR, WAR_RISK_TO_HORIZON, ends[-1]),
+        ]
         for name, key, day in anchors:
             found, place = estimate(QUANTITIES[key], arm), np.searchsorted(days, day)
             share, low, high = bands[name]
@@ -100,7 +109,7 @@ def _with_even_spread(band: Band, arm: Arm, days: Floats, ends: Floats) -> Band:
     """Narrow the band of survival as the even spread of the runs narrows the estimates at `ends`, and in between."""
     factors = [
         error_factor(Paired.ratio(*QUANTITIES[key].sums(arm)).influence, arm.even_sets)
-        for key in (HOLDS, LASTS)[-len(ends) :]
+        for key in (ONE_YEAR_SURVIVAL, SURVIVAL_TO_HORIZON)[-len(ends) :]
     ]
     narrowing = 1 - np.interp(days, [0.0, *ends], [1.0, *factors])
     share, low, high = band
@@ -124,7 +133,7 @@ def _jackknife_means(arm: Arm, groups: np.ndarray, days: Floats, periods: int) -
         left = np.maximum(len(arm) - sizes, 1.0).reshape(-1, *[1] * (sums.ndim - 1))
         return np.concatenate([total / len(arm), (total - sums) / left])
 
-    period = (arm.held > 0).astype(int) * (periods - 1)
+    period = (arm.lasted_a_year > 0).astype(int) * (periods - 1)
     place = np.minimum(np.searchsorted(days, arm.column("days_survived")), len(days) - 1)
     place = np.where(period > 0, np.maximum(place, np.searchsorted(days, YEAR, side="right")), place)
     counts = np.zeros((len(sizes), periods, len(CAUSES), len(days)))
@@ -132,10 +141,13 @@ def _jackknife_means(arm: Arm, groups: np.ndarray, days: Floats, periods: int) -
         ended = arm.ended(cause) > 0
         np.add.at(counts[:, :, k], (groups[ended], period[ended], place[ended]), 1.0)
     if YEAR_RESIDUAL in arm.runs:
-        holds, lasts, war = (QUANTITIES[key].amount(arm) for key in (HOLDS, LASTS, WAR_BY))
+        first_year, horizon, war = (
+            QUANTITIES[key].amount(arm)
+            for key in (ONE_YEAR_SURVIVAL, SURVIVAL_TO_HORIZON, WAR_RISK_TO_HORIZON)
+        )
     else:
-        holds, lasts, war = arm.held, arm.ended(ALIVE), arm.ended(DIRECT_WAR)
-    alive = np.column_stack([holds, lasts][-periods:])
+        first_year, horizon, war = arm.lasted_a_year, arm.ended(ALIVE), arm.ended(DIRECT_WAR)
+    alive = np.column_stack([first_year, horizon][-periods:])
     return _Means(
         1 - means(block_sums(alive, groups)), means(block_sums(war, groups)), means(counts.cumsum(axis=-1))
     )

@@ -105,7 +105,7 @@ def describe_place(folder: Path, *further: str, runs: WithRuns | None = None) ->
 
 def ranges_answer(results: Results) -> Exhibit | None:
     """Return the ranking of the user's ranges that follows an answer about survival; None if there is none."""
-    if results.chosen or not ranged_points(results.wording):
+    if results.quantity_answer or not ranged_points(results.facts):
         return None
     ranking = results.what_matters()
     return ranking.answer() if ranking.effects else None

@@ -8,7 +8,8 @@ from typing import NamedTuple
 from analysis.answers.main_table import MainTable
 from analysis.answers.study_facts import TableLine
 from analysis.estimation.estimate_table import UKRAINE_ALONE
-from analysis.estimation.quantities import CHOICES, NO_ATTACK, OPTIONS, QUIET
+from analysis.estimation.quantities import CHOICES, OPTIONS, QUIET_SURVIVAL, SURVIVAL_WITHOUT_MAJOR_ATTACK
+from analysis.estimation.quantity_names import KEYS
 from analysis.estimation.run_amounts import QUIET_BELOW
 from analysis.formats.tables import text_table
 from analysis.results.uncertainty import Uncertainty
@@ -37,10 +38,10 @@ def detail_tables(answer: MainTable) -> Iterator[str]:
         f"Quiet: violence averages less than {QUIET_BELOW:.0%} of open war, which still allows months of strikes.",
         [
             QuantityColumn("lasts", survival),
-            QuantityColumn("lasts without\na major attack", NO_ATTACK),
-            QuantityColumn("lasts and is quiet", QUIET),
-            QuantityColumn("collapses", "collapsed"),
-            QuantityColumn("is renounced", "renounced"),
+            QuantityColumn("lasts without\na major attack", SURVIVAL_WITHOUT_MAJOR_ATTACK),
+            QuantityColumn("lasts and is quiet", QUIET_SURVIVAL),
+            QuantityColumn("collapses", KEYS["collapse_risk"]),
+            QuantityColumn("is renounced", KEYS["renunciation_risk"]),
         ],
     )
     heads = [f"{who}:\n{option}" for who in ("all partners", "United States") for option in OPTIONS]
@@ -56,10 +57,10 @@ def detail_tables(answer: MainTable) -> Iterator[str]:
         "Halting: an attack ends the cease-fire less often than with Ukraine alone. Deterrence: the rest, which is "
         "fewer attacks, net of direct war and renunciation.",
         [
-            QuantityColumn("attacks that grew from\na lesser breach", "grown"),
-            QuantityColumn("attacks that\nRussia calls off", "called-off"),
-            QuantityColumn("deterrence,\npercentage points", "deterred", UKRAINE_ALONE),
-            QuantityColumn("halting,\npercentage points", "halted", UKRAINE_ALONE),
+            QuantityColumn("attacks that grew from\na lesser breach", KEYS["attacks_from_escalation_share"]),
+            QuantityColumn("attacks that\nRussia calls off", KEYS["attacks_called_off_share"]),
+            QuantityColumn("deterrence,\npercentage points", KEYS["gain_from_deterrence"], UKRAINE_ALONE),
+            QuantityColumn("halting,\npercentage points", KEYS["gain_from_halting"], UKRAINE_ALONE),
         ],
     )
 

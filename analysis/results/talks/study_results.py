@@ -210,7 +210,7 @@ class TalksResults(ExperimentResults):
         """Return the rows of `tidy`: those of `summary` and of the study's quantity, or those of any others."""
         rows, table = [*self.estimate_rows()], self._general.facts.table
         places = [row.factors for row in rows if row.quantity == AGREED]
-        chosen = self.chosen.selection if self.chosen else {}
+        chosen = self.quantity_answer.selection if self.quantity_answer else {}
         names = with_options([*map(str, unpacked(quantities))]) or [*COLUMNS, *chosen]
         for name in dict.fromkeys(name for name in names if name not in COLUMNS):
             selection = chosen.get(name) or Selection(talks_quantity(name))

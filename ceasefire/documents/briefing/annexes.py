@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from analysis.answers.caveats import study_warnings
-from analysis.estimation.quantities import HOLDS
+from analysis.estimation.quantities import ONE_YEAR_SURVIVAL
 from analysis.estimation.verdicts import SMALL_RISK, is_change
 from analysis.wording import phrases
 from analysis.wording.limits import COALITION_AS_MEASURE
@@ -181,17 +181,17 @@ def annex_table(key: str, measured: Selection) -> NumberTable:
 
 def largest_effects(measured: Selection, violator: str, names: Mapping[str, str]) -> str:
     """Return sentences on the largest clear effect on survival, and on the largest clear fall in the risk of war."""
-    holds, war = (
+    survival, war = (
         {case: measured.change(quantity, violator, case) for case in names if case != AGREED}
-        for quantity in (HOLDS, "war")
+        for quantity in (ONE_YEAR_SURVIVAL, "war")
     )
-    clear = [case for case, each in holds.items() if is_change(each)]
+    clear = [case for case, each in survival.items() if is_change(each)]
     lower = [case for case, each in war.items() if is_change(each, SMALL_RISK) and each.value < 0]
     incentive = measured.incentive(violator)
-    no_effect = phrases.none_of(holds.values(), "change", "affects one-year survival")
+    no_effect = phrases.none_of(survival.values(), "change", "affects one-year survival")
     first = f"With the {incentive}, {no_effect}."
     if clear:
-        most = max(clear, key=lambda case: abs(holds[case].value))
+        most = max(clear, key=lambda case: abs(survival[case].value))
         effect = effect_on_holding(measured, violator, most)
         first = (
             f"With the {incentive}, the largest clear effect is that of the case “{names[most]}”: {effect}."

@@ -19,7 +19,13 @@ from analysis.answers.caveats import scenario_assumptions, study_caveats
 from analysis.estimation.estimate_table import WAR
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import FEWEST_RUNS, FEWEST_SETS
-from analysis.estimation.quantities import COMMITMENTS_KEPT, HOLDS, QUANTITIES, SPARED, YEARLY
+from analysis.estimation.quantities import (
+    COMMITMENTS_KEPT,
+    MAJOR_ATTACKS_PREVENTED,
+    ONE_YEAR_SURVIVAL,
+    QUANTITIES,
+    YEARLY,
+)
 from analysis.estimation.quantity_text import UNMEANT
 from analysis.estimation.verdicts import SmallAmount, Verdict, is_change, verdict_of
 from analysis.wording import phrases
@@ -145,10 +151,10 @@ def ruled_out(scenario: Scenario) -> set[str]:
 
 def effect_on_holding(measured: Selection, violator: str, case: str, caveat: bool = True) -> str:
     """Return the effect of a change on one-year survival, as a clause. With `caveat`, it says if runs are too few."""
-    change, subject = measured.change(HOLDS, violator, case), _subject(HOLDS)
+    change, subject = measured.change(ONE_YEAR_SURVIVAL, violator, case), _subject(ONE_YEAR_SURVIVAL)
     if not change.is_known:
         return f"the effect on {subject} was not estimated"
-    clause = _effect(measured, HOLDS, violator, case, subject)
+    clause = _effect(measured, ONE_YEAR_SURVIVAL, violator, case, subject)
     return f"{clause} {TOO_FEW_RUNS}" if caveat and math.isnan(change.low) else clause
 
 
@@ -170,7 +176,11 @@ def _small_amount(measured: Selection, quantity: str, violator: str) -> SmallAmo
 
 def _subject(quantity: str) -> str:
     """Return a quantity's name as the subject of a sentence."""
-    return "one-year survival" if quantity == HOLDS else QUANTITIES[quantity].words.format(year="a year")
+    return (
+        "one-year survival"
+        if quantity == ONE_YEAR_SURVIVAL
+        else QUANTITIES[quantity].words.format(year="a year")
+    )
 
 
 class Briefing:
@@ -205,7 +215,7 @@ class Briefing:
     @cached_property
     def lead_clauses(self) -> dict[str, str]:
         """The opening statements on survival, the partners' contribution, risk and required reliability, by heading."""
-        words, both = WORDS["lead"], self._is_known(HOLDS, UKRAINE_ACTS)
+        words, both = WORDS["lead"], self._is_known(ONE_YEAR_SURVIVAL, UKRAINE_ACTS)
         if self.partners:
             clauses = {
                 "What it achieves": words["achieves" if both else "achieves_one_baseline"],
@@ -220,7 +230,7 @@ class Briefing:
         return {
             "What it achieves": self.filled(first),
             "What it risks": self.filled(risks),
-            "What would change it": self.largest_changes(HOLDS),
+            "What would change it": self.largest_changes(ONE_YEAR_SURVIVAL),
         }
 
     def _is_baseline(self, case: str) -> bool:
@@ -253,7 +263,7 @@ class Briefing:
     @property
     def error_note(self) -> str:
         """A sentence on the Monte Carlo errors of the first table. At fixed parameters its brackets show them."""
-        errors = [self.measured.row(HOLDS, self.main, case).error for case in self.arms.values()]
+        errors = [self.measured.row(ONE_YEAR_SURVIVAL, self.main, case).error for case in self.arms.values()]
         positive_errors = [error for error in errors if error > 0]
         contribution = self.measured.row(CONTRIBUTION_KEY, self.main).error
         if not self.calibrated or not positive_errors:
@@ -302,14 +312,15 @@ class Briefing:
             counted = self._is_known(REACH_KEPT, "half") and self._is_known(COMMITMENTS_KEPT)
             return "perhaps" if not reached.high < 1 else "kept" if counted else "reached"
         least, most = (
-            side(self.measured.get(SPARED, self.main, CASES[case]), 0.5) for case in ("few", "all")
+            side(self.measured.get(MAJOR_ATTACKS_PREVENTED, self.main, CASES[case]), 0.5)
+            for case in ("few", "all")
         )
-        if self.measured.get(SPARED, self.main, CASES["all"]).value < 0:
+        if self.measured.get(MAJOR_ATTACKS_PREVENTED, self.main, CASES["all"]).value < 0:
             return "worse"
-        if most == UNKNOWN and self._is_known(SPARED, CASES["all"]):
+        if most == UNKNOWN and self._is_known(MAJOR_ATTACKS_PREVENTED, CASES["all"]):
             return "rough"
         if (least, most) == (UNCLEAR, ABOVE) and self.measured.get(
-            SPARED, self.main, CASES["few"]
+            MAJOR_ATTACKS_PREVENTED, self.main, CASES["few"]
         ).value >= 0.5:
             return "borderline"
         return "everywhere" if least == ABOVE else most
@@ -434,7 +445,7 @@ class Briefing:
             texts = [f"of {len(tried)} changes tried, these have the largest clear effects."]
         for case in largest:
             effects = [_effect(self.measured, quantity, self.main, case, subject)]
-            if quantity != HOLDS:
+            if quantity != ONE_YEAR_SURVIVAL:
                 effects.append(effect_on_holding(self.measured, self.main, case, caveat=bool(clear)))
             texts.append(f"If {self._change_words(case)}, {', and '.join(effects)}.")
             subject = "it" if clear else subject
@@ -503,7 +514,7 @@ class Briefing:
     @cached_property
     def arms(self) -> dict[str, str]:
         """Maps the row labels of the summary table to simulated cases: the baselines, then the framework."""
-        cases = {label: case for case, label in BASELINES.items() if self._is_known(HOLDS, case)}
+        cases = {label: case for case, label in BASELINES.items() if self._is_known(ONE_YEAR_SURVIVAL, case)}
         return cases if any(map(self._is_baseline, BASELINES)) else cases | {self.subject: AGREED}
 
     def best_table(self) -> NumberTable:

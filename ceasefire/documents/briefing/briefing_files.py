@@ -17,7 +17,7 @@ from matplotlib.figure import Figure
 
 from analysis.charts.colours import GREY
 from analysis.charts.frame import VIOLATOR_LINES, house_style, label_ends, rendered
-from analysis.estimation.quantities import SPARED
+from analysis.estimation.quantities import MAJOR_ATTACKS_PREVENTED
 from analysis.formats.rendering import Drawing, has_typst, html_page, pdf_document
 from analysis.storage.results_folder import ResultsFolder, open_unchecked
 from analysis.wording.named_numbers import NamedEstimate, number_files
@@ -256,7 +256,8 @@ def _joined(interval: str) -> str:
 def drawings(briefing: Briefing) -> list[Drawing]:
     """Draw the attacks prevented against the partners' reliability; nothing if the framework binds no partner."""
     if not any(
-        (SPARED, violator, reliable(1.0)) in briefing.measured.rows for violator in briefing.violators
+        (MAJOR_ATTACKS_PREVENTED, violator, reliable(1.0)) in briefing.measured.rows
+        for violator in briefing.violators
     ):
         return []
     with house_style():
@@ -270,7 +271,9 @@ def plot_reliability(briefing: Briefing, axes: Axes) -> tuple[str, str]:
     selection, main = briefing.measured, briefing.main
     seen, ends, lowest = [], [], 0.0
     for violator in briefing.violators:
-        rows = {value: selection.row(SPARED, violator, case) for case, value in RELIABLE.items()}
+        rows = {
+            value: selection.row(MAJOR_ATTACKS_PREVENTED, violator, case) for case, value in RELIABLE.items()
+        }
         points = [(value, row.value, row.low, row.high) for value, row in rows.items() if row.is_known]
         if not points:
             continue
@@ -290,7 +293,8 @@ def plot_reliability(briefing: Briefing, axes: Axes) -> tuple[str, str]:
         ylabel="attacks prevented (%)",
     )
     title = _finding(
-        selection.get(REACH, main, HALF_WORDS).value, selection.get(SPARED, main, reliable(1.0)).value
+        selection.get(REACH, main, HALF_WORDS).value,
+        selection.get(MAJOR_ATTACKS_PREVENTED, main, reliable(1.0)).value,
     )
     axes.set_title(title)
     label_ends(axes, ends, 0.09)

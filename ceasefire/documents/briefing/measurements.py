@@ -30,12 +30,12 @@ from analysis.estimation.estimators import level, simultaneous_difference
 from analysis.estimation.quantities import (
     ATTACKS,
     COMMITMENTS_KEPT,
-    HOLDS,
-    PREVENTED,
+    MAJOR_ATTACKS_PREVENTED,
+    ONE_YEAR_SURVIVAL,
     QUANTITIES,
     QUANTITY_COLUMNS,
-    SPARED,
     TERM,
+    VIOLENCE_PREVENTED,
     YEARLY,
 )
 from analysis.estimation.reach import REACHED, find_target_value, response_curve
@@ -74,14 +74,17 @@ POSTERIOR = "posterior-"
 HALF, HALF_WORDS = 0.5, "half"
 BASELINES = {OBSERVE_ONLY: MONITORING_ONLY, UKRAINE_ACTS: UKRAINE_ALONE}
 """Maps the name that each baseline has in a briefing's numbers to its label in the table of estimates."""
-OF_BASELINES = {OBSERVE_ONLY: (HOLDS, ATTACKS, WAR, "confirmed"), UKRAINE_ACTS: (HOLDS, ATTACKS, WAR)}
+OF_BASELINES = {
+    OBSERVE_ONLY: (ONE_YEAR_SURVIVAL, ATTACKS, WAR, "confirmed"),
+    UKRAINE_ACTS: (ONE_YEAR_SURVIVAL, ATTACKS, WAR),
+}
 GAINS = {
-    (GAIN_KEY, AGREED): (HOLDS, MONITORING_ONLY, OWN),
-    (CONTRIBUTION_KEY, AGREED): (HOLDS, UKRAINE_ALONE, OWN),
-    (GAIN_KEY, UKRAINE_ACTS): (HOLDS, MONITORING_ONLY, UKRAINE_ALONE),
-    (PREVENTED, AGREED): (PREVENTED, MONITORING_ONLY, OWN),
-    (PREVENTED, UKRAINE_ACTS): (PREVENTED, MONITORING_ONLY, UKRAINE_ALONE),
-    (SPARED, AGREED): (SPARED, MONITORING_ONLY, OWN),
+    (GAIN_KEY, AGREED): (ONE_YEAR_SURVIVAL, MONITORING_ONLY, OWN),
+    (CONTRIBUTION_KEY, AGREED): (ONE_YEAR_SURVIVAL, UKRAINE_ALONE, OWN),
+    (GAIN_KEY, UKRAINE_ACTS): (ONE_YEAR_SURVIVAL, MONITORING_ONLY, UKRAINE_ALONE),
+    (VIOLENCE_PREVENTED, AGREED): (VIOLENCE_PREVENTED, MONITORING_ONLY, OWN),
+    (VIOLENCE_PREVENTED, UKRAINE_ACTS): (VIOLENCE_PREVENTED, MONITORING_ONLY, UKRAINE_ALONE),
+    (MAJOR_ATTACKS_PREVENTED, AGREED): (MAJOR_ATTACKS_PREVENTED, MONITORING_ONLY, OWN),
 }
 """Maps each gain that a briefing cites to its (quantity, baseline, arm) in the table of estimates."""
 KEYS = ("quantity", "violator", "case", "setting")
@@ -89,8 +92,8 @@ KEYS = ("quantity", "violator", "case", "setting")
 MEANINGS = {
     REACH: "Reliability at which major attacks per year fall by half, in per cent",
     REACH_KEPT: "Share of their commitments that partners keep at that reliability, in per cent",
-    SPARED: "Share of major attacks that are prevented, compared with monitoring only, {case}",
-    PREVENTED: "Share of violence that is prevented, compared with monitoring only, {case}",
+    MAJOR_ATTACKS_PREVENTED: "Share of major attacks that are prevented, compared with monitoring only, {case}",
+    VIOLENCE_PREVENTED: "Share of violence that is prevented, compared with monitoring only, {case}",
     GAIN_KEY: "Gain in one-year survival over monitoring only, {case}",
     CONTRIBUTION_KEY: "Partners' contribution: gain in one-year survival over Ukraine alone",
     f"{SHARE}-violence": "Shapley value of {case} in the fall in violence, share of that without any measure",
@@ -171,7 +174,9 @@ class Selection:
 
     def change(self, quantity: str, violator: str, case: str) -> Estimate:
         """Return the effect of a case on a quantity, with an interval that holds for all cases at once."""
-        runs = self.runs_of(violator) if quantity == HOLDS else 0  # only survival is a share of the runs
+        runs = (
+            self.runs_of(violator) if quantity == ONE_YEAR_SURVIVAL else 0
+        )  # only survival is a share of the runs
         return replace(self.get(f"{CHANGE}-{quantity}", violator, case), runs=runs)
 
     def incentive(self, violator: str) -> str:
@@ -305,7 +310,11 @@ def _over_reliability(table: EstimateTable, points: Mapping[str, int]) -> Select
     arms = {case: table.points[point].arms for case, point in points.items()}
     arms = {case: own for case, own in arms.items() if len(own[MONITORING_ONLY])}
     for case in arms:  # the curve and its crossing are shown with the same kind of interval
-        yield SPARED, case, table.get(SPARED, points[case], MONITORING_ONLY).bare
+        yield (
+            MAJOR_ATTACKS_PREVENTED,
+            case,
+            table.get(MAJOR_ATTACKS_PREVENTED, points[case], MONITORING_ONLY).bare,
+        )
     if len(arms) < 2:
         return
     tested = [(RELIABLE[case], own[OWN], own[MONITORING_ONLY]) for case, own in arms.items()]

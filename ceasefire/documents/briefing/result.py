@@ -15,7 +15,7 @@ from analysis.answers.without_effect import simulated_settings
 from analysis.charts.axes import ChartAxes, axes_or_new
 from analysis.charts.frame import mark_as_model
 from analysis.estimation.estimate_table import ATTACKS, WAR
-from analysis.estimation.quantities import HOLDS
+from analysis.estimation.quantities import ONE_YEAR_SURVIVAL
 from analysis.formats.tables import text_table
 from analysis.formats.terminal import wrapped
 from analysis.results.result import EstimateRow, Result
@@ -42,7 +42,7 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 QUANTITY_KEYS = {
-    "survival": HOLDS,
+    "survival": ONE_YEAR_SURVIVAL,
     "contribution": CONTRIBUTION_KEY,
     "major_attacks": ATTACKS,
     "war_risk": WAR,

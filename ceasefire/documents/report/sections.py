@@ -113,7 +113,7 @@ def sections_of(result: Result | None) -> Iterator[Section]:
     yield first
     if not isinstance(result, ExperimentResults) or result.study.sample:
         return
-    if isinstance(result, Results) and ranged_points(result.wording):
+    if isinstance(result, Results) and ranged_points(result.facts):
         ranges = Section(RANGES, result.what_matters())
         if ranges.exhibit.rows != first.exhibit.rows:
             yield ranges

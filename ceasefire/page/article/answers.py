@@ -22,7 +22,7 @@ from typing import Any
 
 from analysis.estimation.arms import YEAR
 from analysis.estimation.estimate_table import MONITORING_ONLY, EstimateTable
-from analysis.estimation.quantities import LASTS
+from analysis.estimation.quantities import SURVIVAL_TO_HORIZON
 from analysis.one_run.explanation import counterfactuals, negligible_change, with_settings
 from analysis.one_run.history import simulate_history
 from analysis.storage.atomic_folder import place_whole
@@ -109,7 +109,9 @@ def answers(runs: int = RUNS, known: Known | None = None) -> dict[str, Any]:
             "likely": intervals(table),
         }
     long = compared(CeasefireRequest.parse(questions()["minsk"]), runs, known, LONG_YEARS * YEAR)
-    plan, monitors = as_json(long.row(LASTS, 0).value, long.row(LASTS, 0, arm=MONITORING_ONLY).value)
+    plan, monitors = as_json(
+        long.row(SURVIVAL_TO_HORIZON, 0).value, long.row(SURVIVAL_TO_HORIZON, 0, arm=MONITORING_ONLY).value
+    )
     stored["minsk"]["lasting"] = {"years": LONG_YEARS, "plan": plan, "monitors": monitors}
     tempted = {
         kind: main_estimates(

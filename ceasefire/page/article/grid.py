@@ -21,7 +21,12 @@ from scipy import optimize, stats
 from analysis.estimation.arms import YEAR, Arm
 from analysis.estimation.estimate_table import WAR
 from analysis.estimation.estimates import CONFIDENCE, Floats, Paired
-from analysis.estimation.quantities import COMMITMENTS_KEPT, HOLDS, LASTS, QUANTITIES
+from analysis.estimation.quantities import (
+    COMMITMENTS_KEPT,
+    ONE_YEAR_SURVIVAL,
+    QUANTITIES,
+    SURVIVAL_TO_HORIZON,
+)
 from analysis.estimation.quantity_estimates import estimate, estimate_change
 from ceasefire.page.article.first_section import CONTROLS, DAYS, SQUARES, USUAL
 from ceasefire.page.article.texts import risk
@@ -119,8 +124,8 @@ def _squares(followed: Sequence[Arm], shares: Floats) -> list[list[int]]:
     """
     days = np.array([each.column("days_survived") for each in followed])
     endings = np.array([[*map(ENDINGS.index, each.runs["ending"])] for each in followed])
-    holds = days[:, None] >= np.array(DAYS)[:, None]
-    plan, ukraine_alone, monitoring_only = holds
+    has_lasted = days[:, None] >= np.array(DAYS)[:, None]
+    plan, ukraine_alone, monitoring_only = has_lasted
     # Rare outcomes keep their frequencies: ending sooner despite a stronger response, and direct war.
     war = ~plan & (endings[0] == ENDINGS.index("direct_war"))
     rare = np.concatenate(
@@ -128,7 +133,7 @@ def _squares(followed: Sequence[Arm], shares: Floats) -> list[list[int]]:
     )
     times = [WEIGHTS["year" if day == YEAR else "other times"] for day in DAYS]
     picked = pick(
-        np.concatenate([*holds, rare]),
+        np.concatenate([*has_lasted, rare]),
         np.rint(SQUARES * np.append(shares, rare.mean(1))),
         np.array(times * len(ARMS) + [WEIGHTS["kinds"]] * len(rare), float),
     )
@@ -153,7 +158,7 @@ def position_data(request: CeasefireRequest, runs: int, known: Known) -> dict[st
                 Paired.ratio(*QUANTITIES[key].sums(arms_of(table)[name])),
                 value=table.row(key, 0, arm=arm).value,
             )
-            for key, table in ((HOLDS, year), (LASTS, long))
+            for key, table in ((ONE_YEAR_SURVIVAL, year), (SURVIVAL_TO_HORIZON, long))
         ]
         curves[name] = [survival_to(day, followed[name].column("days_survived"), *ends) for day in DAYS]
     shares = np.array([[each.value for each in curve] for curve in curves.values()])
@@ -196,8 +201,11 @@ def clear_sign(plan: Arm, monitors: Arm, looks: int) -> int:
     The paired interval is missing where a few runs carry most of the variance, so the exact sign test of the pairs
     that end differently (McNemar) stands beside it, and each gets half of the error.
     """
-    gain = estimate_change(QUANTITIES[HOLDS], plan, monitors, 2 * looks)
-    saved, lost = int(np.sum(plan.held > monitors.held)), int(np.sum(plan.held < monitors.held))
+    gain = estimate_change(QUANTITIES[ONE_YEAR_SURVIVAL], plan, monitors, 2 * looks)
+    saved, lost = (
+        int(np.sum(plan.lasted_a_year > monitors.lasted_a_year)),
+        int(np.sum(plan.lasted_a_year < monitors.lasted_a_year)),
+    )
     if saved + lost and stats.binomtest(saved, saved + lost).pvalue < (1 - CONFIDENCE) / (2 * looks):
         return 1 if saved > lost else -1
     return int(gain.low > 0) - int(gain.high < 0)
@@ -219,7 +227,7 @@ def versions(size: int, stages: Sequence[int] = STAGES, known: Known | None = No
         todo = [k for k in range(size) if not found.get(k, {}).get("clear")]
         numbers = {k: range(first + k * runs, first + (k + 1) * runs) for k in todo}
         for k, *arms in zip(todo, *(simulated(each, numbers) for each in scenarios), strict=True):
-            shares = (round(estimate(QUANTITIES[HOLDS], arm).value, 4) for arm in arms)
+            shares = (round(estimate(QUANTITIES[ONE_YEAR_SURVIVAL], arm).value, 4) for arm in arms)
             clear = clear_sign(arms[0], arms[-1], len(stages))
             found[k] = {**dict(zip(ARMS, shares, strict=True)), "runs": runs, "clear": clear}
         first += size * runs

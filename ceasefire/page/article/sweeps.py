@@ -6,6 +6,7 @@ import math
 from pathlib import Path
 from typing import Any
 
+from analysis.estimation.quantities import ONE_YEAR_SURVIVAL
 from analysis.estimation.reported import Estimate
 from ceasefire.page.article.findings import ALONE, CommittedTable
 from environment.parameters import defaults
@@ -31,13 +32,14 @@ def reliability_curve(folder: Path) -> dict[str, Any]:
     table = CommittedTable(folder / "reliability.csv")
     levels = table.levels("reliability")
     survival, war = (
-        {float(level): table.estimate(key, reliability=level) for level in levels} for key in ("holds", "war")
+        {float(level): table.estimate(key, reliability=level) for level in levels}
+        for key in (ONE_YEAR_SURVIVAL, "war")
     )
     columns = [*INTERVAL_COLUMNS, "direct_war", *(f"direct_war_{name}" for name in INTERVAL_COLUMNS)]
     return {
         "survival": survival,
         "war": war,
-        "alone": table.estimate("holds", reliability=levels[0], under=ALONE),
+        "alone": table.estimate(ONE_YEAR_SURVIVAL, reliability=levels[0], under=ALONE),
         "ticks": range(10 * math.floor(10 * min(each.low for each in survival.values())), 101, 10),
         "rows": [
             ["reliability", "survival", *columns],
@@ -58,7 +60,7 @@ def deterrence_curves(folder: Path) -> dict[str, Any]:
         for level in table.levels("reliability"):
             change, contribution = (
                 table.estimate(key, baseline=ALONE, arrival_hours=hours, reliability=level)
-                for key in ("attacks-change", "holds")
+                for key in ("attacks-change", ONE_YEAR_SURVIVAL)
             )
             fall = Estimate(-change.value, -change.high, -change.low)
             falls.setdefault(float(level), {})[float(hours)] = fall

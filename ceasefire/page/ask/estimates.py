@@ -14,7 +14,7 @@ from typing import Any
 
 from analysis.estimation.estimate_table import UKRAINE_ALONE, WAR, EstimateTable
 from analysis.estimation.estimators import difference
-from analysis.estimation.quantities import ATTACKS, HOLDS
+from analysis.estimation.quantities import ATTACKS, ONE_YEAR_SURVIVAL
 from analysis.estimation.vocabulary import Selection
 from ceasefire.page.article.answers import questions
 from ceasefire.page.ask.bad_faith import derive_runs
@@ -29,17 +29,19 @@ from experiments.versioning.outdated import Key, current_key, describe, read_pre
 
 RATES = {"attacks": ATTACKS, "lesser": "lesser"}
 OVER_SETS = {
-    **{case: Selection(HOLDS, arm=arm) for case, arm in ARMS.items()},
-    "added": Selection(HOLDS, UKRAINE_ALONE),
+    **{case: Selection(ONE_YEAR_SURVIVAL, arm=arm) for case, arm in ARMS.items()},
+    "added": Selection(ONE_YEAR_SURVIVAL, UKRAINE_ALONE),
     "war": Selection(WAR),
     **{
         f"{name}_{case}": Selection(key, arm=arm) for name, key in RATES.items() for case, arm in ARMS.items()
     },
 }
 """The columns that are shown with their 90% intervals over the parameter sets."""
-EFFECTS = {f"{name}_effect": key for name, key in {"survival": HOLDS, **RATES}.items()}
+EFFECTS = {f"{name}_effect": key for name, key in {"survival": ONE_YEAR_SURVIVAL, **RATES}.items()}
 """The paired differences from Ukraine alone. Their 95% Monte Carlo intervals decide their verdicts."""
-CHANGES = {f"{name}_change": key for name, key in {"survival": HOLDS, "war": WAR, **RATES}.items()}
+CHANGES = {
+    f"{name}_change": key for name, key in {"survival": ONE_YEAR_SURVIVAL, "war": WAR, **RATES}.items()
+}
 """The paired differences from the defaults, with the same intervals as `EFFECTS`."""
 
 

@@ -16,7 +16,7 @@ from typing import Any
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimate_table import OWN, UKRAINE_ALONE, EstimateTable
 from analysis.estimation.estimates import share_estimate
-from analysis.estimation.quantities import ATTACKS, HOLDS, WAR
+from analysis.estimation.quantities import ATTACKS, ONE_YEAR_SURVIVAL, WAR
 from ceasefire.page.dashboard.curves import ASSUMED_RELIABILITY, ASSUMED_STANCE, FILE, stance_settings
 from ceasefire.page.estimates import RUNS, arms_of, as_json, compared
 from ceasefire.page.replay.opening import opening_replication
@@ -29,7 +29,7 @@ from experiments.versioning.outdated import Key, current_key, describe, read_pre
 
 RELIABILITIES = (0.0, 0.1, 0.2, 0.3, ASSUMED_RELIABILITY, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 0.99, 1.0)
 """The simulated points. They are closer near 100%, where the curve for a disengaged United States is steep."""
-QUANTITIES = {"survival": HOLDS, "attacks": ATTACKS, "war_risk": WAR}
+QUANTITIES = {"survival": ONE_YEAR_SURVIVAL, "attacks": ATTACKS, "war_risk": WAR}
 CANDIDATES = 1000
 """The replications from which the opening run is picked."""
 
@@ -44,7 +44,7 @@ def point_of(table: EstimateTable, assumed: Arm) -> dict[str, list[float | None]
 
     That share has a 95% Monte Carlo interval. Two endings differ if only one of the cease-fires lasts a year.
     """
-    differing = share_estimate(arms_of(table)["plan"].held != assumed.held, assumed.blocks)
+    differing = share_estimate(arms_of(table)["plan"].lasted_a_year != assumed.lasted_a_year, assumed.blocks)
     return _levels(table, OWN) | {"differing": as_json(differing.value, differing.low, differing.high)}
 
 

@@ -8,7 +8,7 @@ from functools import lru_cache
 from typing import Any
 
 from analysis.estimation.estimate_table import WAR, EstimateTable
-from analysis.estimation.quantities import HOLDS
+from analysis.estimation.quantities import ONE_YEAR_SURVIVAL
 from analysis.wording.setting_words import describe_settings, describe_study
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.sweeps import comparison
@@ -71,7 +71,7 @@ def changes_from_plan(framework: Framework) -> dict[str, Any]:
 
 def _plan(label: str, framework: Framework, table: EstimateTable, point: int) -> dict[str, Any]:
     changes = describe_settings(changes_from_plan(framework))
-    holds, war = (row_as_json(table.row(key, point))[:3] for key in (HOLDS, WAR))
+    holds, war = (row_as_json(table.row(key, point))[:3] for key in (ONE_YEAR_SURVIVAL, WAR))
     return {
         "label": label,
         "changes": f"the reported plan, except that {changes}" if changes else "the reported plan, unchanged",

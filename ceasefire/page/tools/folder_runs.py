@@ -51,7 +51,7 @@ def watchable_cases(results: ExperimentResults, provenance: Mapping[str, Any]) -
 def _departures(results: Results, values: Mapping[str, Any]) -> int:
     """Count the varied settings of a case that differ from the plan as reported."""
     varied = values.keys() & {"framework", *results.study.varied()}
-    return sum(not results.wording.is_as_reported(key, values[key]) for key in varied)
+    return sum(not results.facts.is_as_reported(key, values[key]) for key in varied)
 
 
 def replay_request(

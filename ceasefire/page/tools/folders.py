@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from analysis.estimation.arms import YEAR
-from analysis.estimation.quantities import HOLDS, KEYS_BY_TOPIC, LASTS
+from analysis.estimation.quantities import KEYS_BY_TOPIC, ONE_YEAR_SURVIVAL, SURVIVAL_TO_HORIZON
 from analysis.estimation.quantity_names import name_of
 from analysis.estimation.talks_quantities import LISTED_QUANTITIES, TOPIC
 from analysis.estimation.vocabulary import Measure
@@ -115,7 +115,11 @@ def _quantities(results: ExperimentResults, provenance: Mapping[str, Any]) -> To
         return {TOPIC: {name: capital(quantity.words) for name, quantity in LISTED_QUANTITIES.items()}}
     days = results.study.days or YEAR
     topics = {
-        topic: {name_of(key): _label(key, days) for key in keys if key not in (HOLDS, LASTS)}
+        topic: {
+            name_of(key): _label(key, days)
+            for key in keys
+            if key not in (ONE_YEAR_SURVIVAL, SURVIVAL_TO_HORIZON)
+        }
         for topic, keys in KEYS_BY_TOPIC.items()
     }
     if own := provenance.get("own_outcomes"):

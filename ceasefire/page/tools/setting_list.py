@@ -6,7 +6,7 @@ import math
 from dataclasses import replace
 from typing import Any
 
-from analysis.estimation.quantities import HOLDS, KEYS_BY_TOPIC, LASTS
+from analysis.estimation.quantities import KEYS_BY_TOPIC, ONE_YEAR_SURVIVAL, SURVIVAL_TO_HORIZON
 from analysis.estimation.quantity_names import name_of, released_name
 from analysis.estimation.vocabulary import Measure
 from analysis.wording.labels import framework_title
@@ -61,7 +61,10 @@ def settings() -> dict[str, Any]:
     specs = {row.key: row.spec for row in rows if row.has_default}
     specs["scenario.days"] = replace(specs["scenario.days"], max=MOST_DAYS)
     quantities = [
-        _quantity(key) for keys in KEYS_BY_TOPIC.values() for key in keys if key not in (HOLDS, LASTS)
+        _quantity(key)
+        for keys in KEYS_BY_TOPIC.values()
+        for key in keys
+        if key not in (ONE_YEAR_SURVIVAL, SURVIVAL_TO_HORIZON)
     ]
     titles = {name: framework_title(name) for name in listed_frameworks()}
     scenarios = {name: title_and_summary(name)[0] for name in shipped()}

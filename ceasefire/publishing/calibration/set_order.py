@@ -20,7 +20,7 @@ from scipy import linalg, stats
 
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimates import Floats, Paired
-from analysis.estimation.quantities import ATTACKS, HOLDS, QUANTITIES, WAR
+from analysis.estimation.quantities import ATTACKS, ONE_YEAR_SURVIVAL, QUANTITIES, WAR
 from environment.errors import BadInput
 from environment.support.user_files import write_file
 from experiments.compiled import simulate_many
@@ -39,7 +39,7 @@ PILOT_SEED = 130_500_032
 """The seed of the pilot. No study, test or benchmark may use it, because the order is fitted to its random numbers."""
 PILOT_RUNS = 32
 """Number of runs of each set in each arm."""
-OUTCOMES = (HOLDS, ATTACKS, "incursions", "strikes", "shelling", WAR)
+OUTCOMES = (ONE_YEAR_SURVIVAL, ATTACKS, "incursions", "strikes", "shelling", WAR)
 WINDOW = 100
 """Number of sets in a study of the default size."""
 STRATUM = 10
@@ -63,7 +63,7 @@ def set_features(plan: Arm, ukraine_alone: Arm, monitoring_only: Arm) -> Floats:
     """Return the columns to balance, with a row for each set: its influence on each estimate, and its parameters."""
     parameters = np.array([[*draw.values()] for draw in ordered_draws()])
     influences = [_influence(key, arm) for arm in (plan, ukraine_alone, monitoring_only) for key in OUTCOMES]
-    contribution = _influence(HOLDS, plan) - _influence(HOLDS, ukraine_alone)
+    contribution = _influence(ONE_YEAR_SURVIVAL, plan) - _influence(ONE_YEAR_SURVIVAL, ukraine_alone)
     by_run = np.column_stack([*influences, contribution])
     outcomes = by_run.reshape(len(parameters), -1, by_run.shape[1]).mean(axis=1)
     ranks = stats.rankdata(parameters, axis=0)

@@ -7,7 +7,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.estimation.quantities import HOLDS
+from analysis.estimation.quantities import ONE_YEAR_SURVIVAL
 from analysis.formats.tables import Table, text_table
 from analysis.wording.named_numbers import NamedEstimate, name_of, number, printed
 from ceasefire.publishing.paper.plan import LEARNING
@@ -29,7 +29,7 @@ ARMS = {MONITORING_ONLY: MONITORING_ONLY, UKRAINE_ALONE: UKRAINE_ALONE, FRAMEWOR
 GAIN = "gain"
 """The key for a learned policy's gain in its objective over the built-in agent."""
 COLUMNS = {
-    HOLDS: "lasts a year, %",
+    ONE_YEAR_SURVIVAL: "lasts a year, %",
     "attacks": "major attacks per year",
     "war": "direct war per year, %",
     UTILITY: "Russia’s utility",
@@ -61,7 +61,8 @@ def learning_numbers(folder: Path) -> Iterator[NamedEstimate]:
     if not result.has_profile:
         return
     groups = {
-        place: [name_of(LEARNING, HOLDS, name, place) for name in PROFILE] for place in (*ARMS, "added")
+        place: [name_of(LEARNING, ONE_YEAR_SURVIVAL, name, place) for name in PROFILE]
+        for place in (*ARMS, "added")
     }
     groups[SHORTFALL] = [name_of(LEARNING, SHORTFALL, name, arm) for name in PROFILE for arm in ARMS]
     for what, names in groups.items():

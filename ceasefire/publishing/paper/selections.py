@@ -23,13 +23,14 @@ from analysis.estimation.quantities import (
     CHOICES,
     COMMITMENTS_KEPT,
     COURSES,
-    HOLDS,
-    LASTS,
-    NO_ATTACK,
-    PREVENTED,
-    QUIET,
-    SPARED,
+    MAJOR_ATTACKS_PREVENTED,
+    ONE_YEAR_SURVIVAL,
+    QUIET_SURVIVAL,
+    SURVIVAL_TO_HORIZON,
+    SURVIVAL_WITHOUT_MAJOR_ATTACK,
+    VIOLENCE_PREVENTED,
     WAR,
+    WAR_RISK_TO_HORIZON,
 )
 from analysis.estimation.quantities import QUANTITIES as CATALOGUE
 from analysis.estimation.quantity_types import Quantity
@@ -61,15 +62,15 @@ LIKELY_ROWS = {
     **{
         key + suffix: (key, "", arm)
         for suffix, arm in (("", OWN), ("-ukraine-acts", UKRAINE_ALONE), ("-alone", MONITORING_ONLY))
-        for key in (HOLDS, ATTACKS, WAR)
+        for key in (ONE_YEAR_SURVIVAL, ATTACKS, WAR)
     },
     COMMITMENTS_KEPT: (COMMITMENTS_KEPT, "", OWN),
-    "gained": (HOLDS, MONITORING_ONLY, OWN),
-    "added": (HOLDS, UKRAINE_ALONE, OWN),
-    "own": (HOLDS, MONITORING_ONLY, UKRAINE_ALONE),
-    PREVENTED: (PREVENTED, MONITORING_ONLY, OWN),
-    f"{PREVENTED}-ukraine-acts": (PREVENTED, MONITORING_ONLY, UKRAINE_ALONE),
-    SPARED: (SPARED, MONITORING_ONLY, OWN),
+    "gained": (ONE_YEAR_SURVIVAL, MONITORING_ONLY, OWN),
+    "added": (ONE_YEAR_SURVIVAL, UKRAINE_ALONE, OWN),
+    "own": (ONE_YEAR_SURVIVAL, MONITORING_ONLY, UKRAINE_ALONE),
+    VIOLENCE_PREVENTED: (VIOLENCE_PREVENTED, MONITORING_ONLY, OWN),
+    f"{VIOLENCE_PREVENTED}-ukraine-acts": (VIOLENCE_PREVENTED, MONITORING_ONLY, UKRAINE_ALONE),
+    MAJOR_ATTACKS_PREVENTED: (MAJOR_ATTACKS_PREVENTED, MONITORING_ONLY, OWN),
 }
 """The keys in the names of the paper's posterior means, each with its quantity, baseline and arm."""
 EFFECT_COLUMNS = ("effect", *PARTS)
@@ -79,25 +80,45 @@ RATES = (ATTACKS, "shelling", "strikes", "incursions", "lesser", "intensity")
 SELECTIONS: Mapping[str, Selection] = {
     **{
         key: Selection(key)
-        for key in ("holds", "war", LASTS, "kept", "missed", "late", QUIET, *CHOICES, *COURSES)
+        for key in (
+            ONE_YEAR_SURVIVAL,
+            "war",
+            SURVIVAL_TO_HORIZON,
+            "kept",
+            "missed",
+            "late",
+            QUIET_SURVIVAL,
+            *CHOICES,
+            *COURSES,
+        )
     },
     **{key: Selection(key) for key in ("shelling", "strikes", "incursions", "lesser", "retaliations")},
     **{key: Selection(key, MONITORING_ONLY) for key in CHANGES},
     **{
         key: Selection(key)
-        for key in (NO_ATTACK, "collapsed", "renounced", "prefers-war", "cost", *BY_PREFERENCE)
+        for key in (
+            SURVIVAL_WITHOUT_MAJOR_ATTACK,
+            "collapsed",
+            "renounced",
+            "prefers-war",
+            "cost",
+            *BY_PREFERENCE,
+        )
     },
-    "contribution": Selection(HOLDS, UKRAINE_ALONE),
-    **{f"{key}-added": Selection(key, UKRAINE_ALONE) for key in (*RATES, LASTS, "collapsed", "renounced")},
+    "contribution": Selection(ONE_YEAR_SURVIVAL, UKRAINE_ALONE),
+    **{
+        f"{key}-added": Selection(key, UKRAINE_ALONE)
+        for key in (*RATES, SURVIVAL_TO_HORIZON, "collapsed", "renounced")
+    },
     **{f"{key}-relative": Selection(f"{key}-change", UKRAINE_ALONE) for key in RATES},
     **{
         f"{key}-ukraine-alone": Selection(key, arm=UKRAINE_ALONE)
-        for key in (*RATES, LASTS, "collapsed", "renounced")
+        for key in (*RATES, SURVIVAL_TO_HORIZON, "collapsed", "renounced")
     },
     "wrong-findings": Selection("wrong_findings"),
-    "held": Selection(LASTS, MONITORING_ONLY),
-    "lasts-watched": Selection(LASTS, arm=MONITORING_ONLY),
-    "whole-risk": Selection("war-by"),
+    "held": Selection(SURVIVAL_TO_HORIZON, MONITORING_ONLY),
+    "lasts-watched": Selection(SURVIVAL_TO_HORIZON, arm=MONITORING_ONLY),
+    "whole-risk": Selection(WAR_RISK_TO_HORIZON),
     "attacks-a-year": Selection(ATTACKS),
     "fire-rise": Selection("shelling-change", MONITORING_ONLY),
 }

@@ -181,7 +181,7 @@ def read_studies(results: PaperResults, names: Iterable[str]) -> dict[str, Resul
     studies = {name: results.open(name) for name in names}
     for name, stored in studies.items():
         if (stored.study.name, stored.basis) != (name, CALIBRATED):
-            found = f"runs of {stored.study.name} {stored.wording.basis_words}"
+            found = f"runs of {stored.study.name} {stored.facts.basis_words}"
             allowed = f"calibrated runs of {name}; move this folder away and run {results.command(name)}"
             raise BadInput(name, found, allowed, where=str(results.folder(name)))
         stored.study = with_wording_of(results.plan.studies[name].load(), stored.study)

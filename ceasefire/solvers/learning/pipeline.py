@@ -15,7 +15,7 @@ from analysis.estimation.differences import hall_difference
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate, Paired
 from analysis.estimation.estimators import level, linear_combination
-from analysis.estimation.quantities import HOLDS, QUIET
+from analysis.estimation.quantities import ONE_YEAR_SURVIVAL, QUIET_SURVIVAL
 from ceasefire.solvers.learning.objective import Objective, rates_by_set, utility_per_year
 from ceasefire.solvers.learning.policy import Policy, with_policy
 from ceasefire.solvers.learning.search import (
@@ -58,7 +58,16 @@ much to where the search happened to stop.
 """
 BEST, SHORTFALL = "best-weight", "shortfall"
 """The variant with the highest mean payoff in each arm, and the share of that payoff which another variant loses."""
-OUTCOMES = (HOLDS, QUIET, "attacks", "incursions", "strikes", "called-off", "intensity", "war")
+OUTCOMES = (
+    ONE_YEAR_SURVIVAL,
+    QUIET_SURVIVAL,
+    "attacks",
+    "incursions",
+    "strikes",
+    "called-off",
+    "intensity",
+    "war",
+)
 """Keys of `analysis.estimation.quantities.QUANTITIES` that are estimated beside Russia's utilities and payoffs."""
 BOTH = f"{UKRAINE_ALONE} and {BUILT_IN}"
 """Baseline label of the difference in the partners' contribution between a learned and the built-in Russia."""
@@ -209,7 +218,7 @@ def _profile(experiment: Experiment, policies: Mapping[Case, Policy]) -> list[di
             lost = means[best] - means[case]
             share = (lost / means[best]).to_estimate() if means[best].value > 0 else Estimate()
             shortfalls.append(_row(case, SHORTFALL, "", replace(share, runs=experiment.runs)))
-    return experiment.rows((*PROFILE, BEST), (HOLDS, "attacks", PAYOFF)) + shortfalls
+    return experiment.rows((*PROFILE, BEST), (ONE_YEAR_SURVIVAL, "attacks", PAYOFF)) + shortfalls
 
 
 def _row(case: Case, quantity: str, baseline: str, estimate: Estimate) -> dict[str, Any]:

@@ -131,8 +131,8 @@ def test_a_framework_with_a_substantial_lead_is_the_best():
 def test_tied_cases_of_a_ranking_are_compared_by_their_risk():
     design = {"parameters": {"reliability": [0.2, 0.5, 0.8]}, "figure": {"ranking": "losses"}}
     results = invented(design, (0, 0, 0.004), (0, 400, 0.004), (0, 402, 0.012))
-    assert results.wording.cases.best is None
-    assert results.wording.cases.riskiest_and_safest == (2, 1)
+    assert results.facts.cases.best is None
+    assert results.facts.cases.riskiest_and_safest == (2, 1)
 
 
 def test_a_ranking_whose_first_case_failed_has_a_tidy_table_without_changes():

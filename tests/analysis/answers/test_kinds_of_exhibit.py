@@ -109,7 +109,7 @@ def explanation(seed):
     def leading(change):
         design = {"parameters": {"reliability": [0.2, 0.9]}}
         results = toy_results(design, lambda case: 20 + change * (case["reliability"] > 0.5), seed=seed)
-        experiment = Experiment.of(results.wording)
+        experiment = Experiment.of(results.facts)
         return experiment, LeadingEffect.of(experiment, "major_attacks", "")
 
     experiment, effect = leading(whole)
@@ -178,7 +178,7 @@ def breakdown(seed):
     means = {(x, hours): draw.choice([20, 20, 20.1, 24, 12]) for x in SCALE for hours in (1, 2, 3)}
     design = {"parameters": {"reliability": reliabilities, "arrival_hours": [1, 2, 3]}}
     results = toy_results(design, lambda case: means[case["reliability"], case["arrival_hours"]], seed=seed)
-    experiment = Experiment.of(results.wording)
+    experiment = Experiment.of(results.facts)
     parts, _ = _period_factor("month", 90) if draw.random() < 0.6 else _field_factor("tier", [1, 2, 3])
     layout = experiment.layout._replace(factors=[*experiment.layout.factors[:-1], parts])
     return Breakdown(experiment._replace(layout=layout), "major_attacks", "")

@@ -23,7 +23,7 @@ def test_the_cheapest_change_must_be_clear_and_gain_five_points():
     assert [*table["change"]] == pytest.approx([0, 0.2, 0.1, 0.06, 0.04])
     assert [*table["clear"]] == [False, True, True, False, True]
     assert [row[0] for row in results.answer().rows if row[2].endswith("unclear")] == ["noisy"]
-    assert (results.wording.cases.ranked[0], results.wording.worthwhile) == (2, [4, 2])
+    assert (results.facts.cases.ranked[0], results.facts.worthwhile) == (2, [4, 2])
     assert "Cheapest clear gain of at least 5 points: “cheap”." in results.answer().caveats
     assert table.loc["cheap", "cost"] == pytest.approx(35)
     drawn = {line.get_label(): line.get_xdata()[0] for line in results.plot(Figure().subplots()).lines}
@@ -98,7 +98,7 @@ def test_the_numbers_of_a_ranking_are_reported_and_traced(tmp_path, monkeypatch)
 
 
 def test_a_change_of_less_than_three_runs_is_noise_whatever_its_interval(monkeypatch):
-    ranking = ranked("gains", {"tiny": (0, 0, 30.0)}).wording
+    ranking = ranked("gains", {"tiny": (0, 0, 30.0)}).facts
     for runs, clear in ((400, False), (4000, True)):
         monkeypatch.setattr(
             ranking.table, "get", lambda *_, runs=runs: Estimate(0.002, 0.001, 0.003, runs=runs)

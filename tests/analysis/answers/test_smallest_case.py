@@ -22,16 +22,14 @@ def shortened(results, point, runs):
 
 @pytest.mark.slow
 def test_the_note_on_intervals_counts_the_sets_of_the_smallest_case():
-    note = shortened(fixed_sweep(2000), point=1, runs=100).wording.basis_note()
+    note = shortened(fixed_sweep(2000), point=1, runs=100).facts.basis_note()
     assert "over 25 calibrated parameter sets" in note and "Their ends are rough" in note
 
 
 def test_a_ranking_states_the_runs_of_its_smallest_case():
     cases = {"more": (40, 0, 30.0), "less": (0, 40, 30.0)}
     results = shortened(ranked("gains", cases), point=1, runs=300)
-    assert "(300 to 400 runs" in results.answer().source and "(300 runs" in results.wording.changes_note(
-        "Bars"
-    )
+    assert "(300 to 400 runs" in results.answer().source and "(300 runs" in results.facts.changes_note("Bars")
     assert results.table.row("holds", 1, FIRST_CASE).runs == 300
 
 
@@ -61,6 +59,6 @@ def test_a_withdrawal_counts_as_a_change_if_the_longest_period_reaches_it():
     design = {"parameters": {"scenario.days": [100, 730], "state.USA.withdrawal_day": [400, 800]}}
     toy = toy_results(design, lambda values: 20)
     runs = toy.runs.assign(days_survived=toy.runs["scenario.days"])
-    wording = Results.from_runs(toy.study, runs).wording
+    wording = Results.from_runs(toy.study, runs).facts
     assert not wording.is_as_reported("state.USA.withdrawal_day", 400)
     assert wording.is_as_reported("state.USA.withdrawal_day", 800)

@@ -18,7 +18,7 @@ from analysis.estimation.arms import BLOCK_COLUMN, Arm, select_runs
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference, level
 from analysis.estimation.paired_runs import effect_on
-from analysis.estimation.quantities import HOLDS, QUANTITIES, QUANTITY_COLUMNS
+from analysis.estimation.quantities import ONE_YEAR_SURVIVAL, QUANTITIES, QUANTITY_COLUMNS
 from analysis.estimation.quantity_estimates import estimate, estimate_change
 from experiments.compiled import simulate_many
 from experiments.settings.scenario import Scenario, resolve, without_partners, without_response
@@ -65,10 +65,10 @@ def estimates(pool: Pool, rows: Any, calibrated: bool) -> dict[str, Estimate]:
         labels[BLOCK_COLUMN] = np.arange(len(rows)) // BLOCK
     plan, alone, monitored = (Arm({**select_runs(runs, rows), **labels}) for runs in pool)
     return {
-        "survival under the plan": estimate(QUANTITIES[HOLDS], plan),
-        "survival with Ukraine alone": estimate(QUANTITIES[HOLDS], alone),
-        "survival with monitoring only": estimate(QUANTITIES[HOLDS], monitored),
-        "partners' contribution": estimate_change(QUANTITIES[HOLDS], plan, alone),
+        "survival under the plan": estimate(QUANTITIES[ONE_YEAR_SURVIVAL], plan),
+        "survival with Ukraine alone": estimate(QUANTITIES[ONE_YEAR_SURVIVAL], alone),
+        "survival with monitoring only": estimate(QUANTITIES[ONE_YEAR_SURVIVAL], monitored),
+        "partners' contribution": estimate_change(QUANTITIES[ONE_YEAR_SURVIVAL], plan, alone),
         "attacks": estimate(QUANTITIES["attacks"], plan),
         "risk of direct war": estimate(QUANTITIES["war"], plan),
         "effect on violence": effect_on("violence", plan.runs, monitored.runs),
@@ -117,13 +117,17 @@ def test_the_90_percent_intervals_hold_most_parameter_sets() -> None:
     """The truth of a set is the mean of its 120 runs, whose noise is about a tenth of the variance between sets."""
     sets, each, random = 200, 120, np.random.default_rng(1)
     pool = calibrated_pool(sets, each)
-    plan, alone = (QUANTITIES[HOLDS].amount(Arm(runs)) for runs in pool[:2])
+    plan, alone = (QUANTITIES[ONE_YEAR_SURVIVAL].amount(Arm(runs)) for runs in pool[:2])
     truth = np.reshape([plan, plan - alone, pool[0]["war_risk"]], (3, sets, each)).mean(2)
     labels, inside = {"replication": np.arange(RUNS), COLUMN: np.arange(RUNS) // BLOCK}, []
     for _ in range(80):
         rows = each * ((random.integers(sets) + labels[COLUMN]) % sets) + random.integers(each, size=RUNS)
         first, second = (Arm({**select_runs(runs, rows), **labels}) for runs in pool[:2])
-        found = (level(HOLDS, first), difference(HOLDS, first, second), level("war", first))
+        found = (
+            level(ONE_YEAR_SURVIVAL, first),
+            difference(ONE_YEAR_SURVIVAL, first, second),
+            level("war", first),
+        )
         inside.append(
             [np.mean((row.p05 <= own) & (own <= row.p95)) for row, own in zip(found, truth, strict=True)]
         )

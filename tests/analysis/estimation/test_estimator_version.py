@@ -223,7 +223,7 @@ def with_harm(runs, deterrence):
 def sampled_assumptions():
     results = fixed_sweep(800, edit=with_harm)
     parameters = pd.DataFrame(uniform("parameters", (40, 3)), columns=[*"abc"])
-    uncertainty = Uncertainty(results.wording, parameters)
+    uncertainty = Uncertainty(results.facts, parameters)
     yield uncertainty.table
     yield uncertainty.endings
     yield uncertainty.markers

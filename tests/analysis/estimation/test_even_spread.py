@@ -7,7 +7,7 @@ from analysis.estimation.arms import Arm, select_runs
 from analysis.estimation.estimates import Paired, hall_transform, inverse_hall_transform
 from analysis.estimation.estimators import difference, level
 from analysis.estimation.even_spread import error_factor
-from analysis.estimation.quantities import ATTACKS, HOLDS, WAR
+from analysis.estimation.quantities import ATTACKS, ONE_YEAR_SURVIVAL, WAR
 from environment.rules.draws import WAR_VALUE, evenly_spread
 from experiments.settings.scenario import resolve, without_partners, without_response
 from experiments.settings.violators import LOSS
@@ -68,7 +68,7 @@ def test_errors_and_the_ends_of_intervals_hold_over_40_seeds_of_2000_runs():
         arms = [*map(Arm, study)]
         return [*(level(key, arm) for arm in arms), difference(key, arms[2], arms[1])]
 
-    for key in (HOLDS, ATTACKS, WAR):
+    for key in (ONE_YEAR_SURVIVAL, ATTACKS, WAR):
         for whole, *found in zip(*(estimates(key, study) for study in (pooled, *studies)), strict=True):
             if whole.value == 0:  # the baselines have no risk of direct war
                 continue
@@ -79,4 +79,4 @@ def test_errors_and_the_ends_of_intervals_hold_over_40_seeds_of_2000_runs():
                 f"{key}: {whole.p05:.3f} to {whole.p95:.3f}; ends off by {typical.round(3)}; ratio {ratio:.2f}"
             )
             assert 0.7 < ratio < 1.3
-            assert key != HOLDS or typical.max() < 0.045
+            assert key != ONE_YEAR_SURVIVAL or typical.max() < 0.045

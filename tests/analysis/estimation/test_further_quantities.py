@@ -10,7 +10,7 @@ import pytest
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.estimators import level, split_gain
-from analysis.estimation.quantities import CHOICES, COURSES, OPTIONS, QUIET
+from analysis.estimation.quantities import CHOICES, COURSES, OPTIONS, QUIET_SURVIVAL
 from analysis.results.sections.printed_details import detail_tables
 from analysis.results.study_results import Results
 from ceasefire.api.in_memory import results_in_memory
@@ -68,7 +68,7 @@ def plan() -> Results:
 def test_most_lasting_cease_fires_are_quiet_and_shares_and_parts_add_up(plan: Results) -> None:
     rows = plan.estimates.query("framework == 'multi-tier'").set_index(["baseline", "quantity"])["estimate"]
     levels, gains = rows[""], rows[UKRAINE_ALONE]
-    assert 0.8 * levels["holds"] < levels[QUIET] <= levels["holds"]
+    assert 0.8 * levels["holds"] < levels[QUIET_SURVIVAL] <= levels["holds"]
     assert levels[[*OPTIONS]].sum() == pytest.approx(1) and levels[[*CHOICES]].sum() == pytest.approx(2)
     assert levels[[*COURSES]].between(0, 1).all()
     assert gains["deterred"] + gains["halted"] == pytest.approx(gains["holds"])
@@ -80,7 +80,7 @@ def test_runs_without_the_choices_omit_their_table(plan: Results) -> None:
     results = Results.from_runs(
         plan.study, plan.runs.drop(columns=added), plan.without_partners.drop(columns=added)
     )
-    text = "\n".join(detail_tables(results.wording))
+    text = "\n".join(detail_tables(results.facts))
     assert (
         "lasts and is quiet" in text and "halting," in text and "decline" not in text and "grew" not in text
     )
@@ -96,7 +96,7 @@ def test_a_russia_that_never_stops_its_deep_strikes_is_not_quiet(tmp_path: Path)
         model.run()
         outcomes.append(model.outcomes())
     runs = Arm({name: np.array([each[name] for each in outcomes]) for name in outcomes[0]})
-    assert level("holds", runs).value > 0.5 and level(QUIET, runs).value < 0.05
+    assert level("holds", runs).value > 0.5 and level(QUIET_SURVIVAL, runs).value < 0.05
 
 
 @pytest.mark.slow

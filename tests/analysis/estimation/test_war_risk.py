@@ -5,7 +5,7 @@ import pytest
 
 from analysis.estimation.arms import YEAR, Arm
 from analysis.estimation.estimators import level
-from analysis.estimation.quantities import WAR, WAR_BY
+from analysis.estimation.quantities import WAR, WAR_RISK_TO_HORIZON
 
 
 @pytest.mark.parametrize("seed", range(5))
@@ -18,4 +18,4 @@ def test_a_constant_hazard_is_the_yearly_risk_whatever_the_horizon_and_the_colla
     arm = Arm({"days_survived": YEAR * years, "war_risk": risks}, YEAR * horizon)
     yearly = level(WAR, arm)
     assert yearly.value == pytest.approx(hazard, abs=3 * yearly.error) and yearly.error < 0.05 * hazard
-    assert level(WAR_BY, arm).value == pytest.approx(yearly.value * years.mean())
+    assert level(WAR_RISK_TO_HORIZON, arm).value == pytest.approx(yearly.value * years.mean())

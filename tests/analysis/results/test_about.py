@@ -205,7 +205,7 @@ def test_labels_stay_text_in_latex_and_markdown():
     ],
 )
 def test_a_study_of_one_outcome_answers_about_it(outcomes, quantity):
-    chosen = toy_results(RELIABILITY | {"outcomes": outcomes}, rising).chosen
+    chosen = toy_results(RELIABILITY | {"outcomes": outcomes}, rising).quantity_answer
     assert (chosen and chosen.tidy()["quantity"][0]) == quantity
 
 

@@ -221,7 +221,7 @@ def test_intervals_cover_the_threshold_and_fresh_runs_meet_the_target(setting, f
             )
             for runs in (large.core_runs, large.without_partners)
         )
-        found = Results.from_runs(large.study, *parts).wording.threshold.estimate
+        found = Results.from_runs(large.study, *parts).facts.threshold.estimate
         covered += found.low <= value <= found.high
     cases = {"own": {"framework": framework, setting: value}, "plan": {}}
     fresh = results_in_memory(ceasefire.Study(named={"case": cases}, runs=2000, seed=3)).table

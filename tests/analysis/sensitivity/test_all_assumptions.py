@@ -70,7 +70,7 @@ def synthetic(harmful: float, sets: int = 300, each: int = 40) -> tuple[Uncertai
     runs = pd.concat([arm("observe-only", 0.4, never), arm("full", plan, early)], ignore_index=True)
     study = parse_study(SMALL, "test").model_copy(update={"sample": None})
     results = Results.from_runs(study, runs, arm("ukraine-acts", 0.5, never).assign(points="0"))
-    return Uncertainty(results.wording, parameters, 90.0), np.where(harmed, -0.3, gain)
+    return Uncertainty(results.facts, parameters, 90.0), np.where(harmed, -0.3, gain)
 
 
 @pytest.mark.slow

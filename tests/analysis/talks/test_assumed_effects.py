@@ -12,7 +12,7 @@ import pytest
 
 import ceasefire
 from analysis.estimation.arms import Arm
-from analysis.estimation.quantities import HOLDS, QUANTITIES
+from analysis.estimation.quantities import ONE_YEAR_SURVIVAL, QUANTITIES
 from analysis.estimation.quantity_estimates import estimate_change
 from analysis.estimation.talks_quantities import SURVIVAL
 from analysis.talks.answer import answer_sentences
@@ -140,7 +140,7 @@ def test_an_option_declares_its_effect_if_it_moves_survival_by_more_than_about_t
     """The paired changes have 95% margins of up to 1.5 points. After a change of the model, correct issues.toml."""
     issue, option_name = name.split("=")
     estimate = estimate_change(
-        QUANTITIES[HOLDS], runs_with(version, **{issue: option_name}), runs_with(version)
+        QUANTITIES[ONE_YEAR_SURVIVAL], runs_with(version, **{issue: option_name}), runs_with(version)
     )
     change = 100.0 * estimate.value
     option = OPTIONS[name]
