@@ -8,7 +8,7 @@ from typing import Any
 from analysis.answers.short_period import short_period_notes
 from analysis.answers.without_effect import effective_keys, scenarios_of, unused_factors, with_changes
 from analysis.wording.lead_states import lead_notes
-from analysis.wording.limits import POSTPONED_WAR, scenario_warnings
+from analysis.wording.limits import POSTPONED_WAR, deployment_assumptions, scenario_warnings
 from analysis.wording.notes import Note
 from analysis.wording.rests_on import CaseSettings, cases_rest_on, labelled
 from environment.engine.what_ifs import SCHEDULE
@@ -60,7 +60,8 @@ def scenario_assumptions(*scenarios: Scenario, ignored: Collection[str] = ()) ->
         given |= keys
         known_keys = {_as_known(key_of(key), scenario) for key in keys}
         cases.append(CaseSettings(known_keys | clauses, scenario.values))
-    return [*lead_notes(given, [scenario.framework for scenario in scenarios]), *cases_rest_on(cases)]
+    on_leads = lead_notes(given, [scenario.framework for scenario in scenarios])
+    return [*on_leads, *cases_rest_on(cases), *deployment_assumptions(*scenarios)]
 
 
 def _as_known(key: str, scenario: Scenario) -> str:

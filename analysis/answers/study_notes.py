@@ -52,6 +52,12 @@ from experiments.settings.ranges import ends_of
 from experiments.storage.explanation import is_explanation
 from experiments.uncertainty.parameter_sets import COLUMN, KEEP_OTHERS
 
+UNCALIBRATED = Note(
+    "At fixed parameters, the levels are not the calibrated ones, which average over the parameter sets. "
+    "Leave out fixed_parameters before quoting a level.",
+    brief="At fixed parameters, the levels are not the calibrated ones.",
+)
+
 
 class StudyNotes(StudyFacts):
     """A study with the notes that its answers, charts and files share."""
@@ -134,7 +140,8 @@ class StudyNotes(StudyFacts):
         if is_explanation(self.study):  # its note has the command that repeats it
             own_note = Note(own_note, topic=ADVICE)
         on_quantities = [note for key in quantities for note in self.notes_on_quantity(key)]
-        return ranked([own_note, *self.caveats, *self.limit_notes, *on_quantities, *self.assumed])
+        on_levels = [UNCALIBRATED] if self.study.fixed_parameters else []
+        return ranked([own_note, *self.caveats, *self.limit_notes, *on_quantities, *on_levels, *self.assumed])
 
     @cached_property
     def caveats(self) -> list[str]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable
+from collections.abc import Callable, Hashable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Literal
 
@@ -91,6 +91,8 @@ class Quantity:
         A function that returns the number of events in each run, if neither `drawn` nor `amount` counts them.
     is_risk
         Whether the amount of a run is a sum of probabilities, and its denominator is fixed.
+    zero_in
+        The `Arm.scenario` of the arms in which it is zero by assumption.
     """
 
     key: str
@@ -122,6 +124,7 @@ class Quantity:
     selected_by: str = ""
     events: Callable[[Arm], Floats] | None = None
     is_risk: bool = False
+    zero_in: frozenset[Hashable] = frozenset()
 
     @property
     def name(self) -> str:
@@ -176,9 +179,10 @@ class Quantity:
         return counted(self.count(arm), noun)
 
     def is_ruled_out(self, arm: Arm) -> bool:
-        """Return whether the quantity is exactly 0 in an arm, because it has no partners."""
+        """Return whether the quantity is exactly 0 in an arm, by assumption or because it has no partners."""
         lacks_partners = arm.partners is not None and not len(arm.partners)
-        return self.of_partners and lacks_partners and not self.amount(arm).any()
+        is_impossible = (self.of_partners and lacks_partners) or arm.scenario in self.zero_in
+        return is_impossible and not self.amount(arm).any()
 
     def lacking(self, arm: Arm) -> list[str]:
         """Return the columns that the quantity needs and an arm lacks. Of the tiers, only the partners' are needed."""

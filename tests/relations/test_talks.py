@@ -399,6 +399,14 @@ def test_the_time_at_which_no_pressure_acts_changes_nothing(rng):
     assert final == start
 
 
+@cases(4, 100)
+def test_pressure_on_the_final_proposal_loses_no_agreement(rng):
+    setting, seed = random_setting(rng, {"talks.pressure_from": "final"}), int(rng.integers(2**32))
+    settings = [changed(setting, {"talks.pressure": threat}) for threat in (0.0, rng.uniform(0.05, 0.5))]
+    free, pressed = (played(ClosedForm(each), seed).model for each in settings)
+    assert pressed.outcome == AGREED or free.outcome != AGREED
+
+
 # From one cease-fire to the next
 
 

@@ -4,14 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
+from itertools import chain
 
 import pandas as pd
 
+from analysis.answers.asking.assumed_zeros import why_zero, zero_note
 from analysis.answers.asking.experiment import Experiment
 from analysis.estimation.arms import BLOCK_COLUMN, Arm, select_runs
-from analysis.estimation.estimate_table import SPLIT, Case, EstimateTable
+from analysis.estimation.estimate_table import OWN, SPLIT, Case, EstimateTable
 from analysis.estimation.event_counts import COUNTED_COLUMNS, Count, check_choice
 from analysis.estimation.own_quantity import OwnQuantity, Term
+from analysis.estimation.quantity_types import Quantity
 from analysis.storage.replays import Replays
 from environment.errors import BadInput
 from environment.support.plain_values import whole_number
@@ -76,10 +79,30 @@ def with_quantities(
     # Stored counts cover whole runs, so on the same days they must be counted again too.
     counts = events_behind(experiment, asked) if experiment.same_days else _user_counts(user_quantities, arms)
     arms = with_totals(sources, arms, counts, workers)
-    all_arms = _all_arms(arms)
-    definitions = [quantity.declared(all_arms) for quantity in user_quantities]
+    definitions = [_declared(quantity, sources, arms) for quantity in user_quantities]
     tables = {table: table.with_arms(cases, definitions) for table, cases in arms.items()}
     return _with_tables(experiment, tables)
+
+
+def _declared(quantity: OwnQuantity, sources: Sources, arms: Arms) -> Quantity:
+    """Return the declaration of a user's quantity, which says where it is zero by assumption."""
+    declared = quantity.declared(_all_arms(arms))
+    if not isinstance(quantity.amount, Count):
+        return declared
+    zero_in = set()
+    own_reasons = []  # of each case but the baselines
+    for table, cases in arms.items():
+        for case, arm in cases.items():
+            scenarios = [] if declared.amount(arm).any() else sources[table].built_in_scenarios(case)
+            reasons = why_zero(quantity.amount, scenarios)
+            if reasons:
+                zero_in.add(arm.scenario)
+            if case[1] == OWN:
+                own_reasons.append(reasons)
+    notes = [declared.note]
+    if any(own_reasons):
+        notes.insert(0, zero_note(chain(*own_reasons), is_everywhere=all(own_reasons)))
+    return replace(declared, note=" ".join(filter(None, notes)), zero_in=frozenset(zero_in))
 
 
 def _all_arms(arms: Arms) -> list[Arm]:

@@ -28,6 +28,7 @@ from tests.support.assumptions import assumed, assumption, names_in
 from tests.support.everyday_settings import everyday_settings
 
 PLAN = {"frameworks": ["plan"]}
+OF_14 = {"settings": {"model_version": 14}}
 HIDDEN = {"schedule.secret.day": 0, "schedule.secret.public": 0}
 US_LEADS = "The partners' strongest response requires the United States."
 BRITAIN_LEADS = US_LEADS.replace("United States", "United Kingdom")
@@ -60,7 +61,8 @@ def test_a_text_names_no_key_and_its_full_form_names_the_test():
 @pytest.mark.parametrize("key", ["army", "us_signature_day"])
 def test_a_setting_whose_rule_has_changed_has_one_entry_in_each_model_version(key, version):
     cases = [version_defaults(version, defaults())]
-    assert sum(entry.concerns([key]) and entry.is_true_of(cases) for entry in declared().values()) == 1
+    own_entries = [entry for entry in declared().values() if entry.settings == [key]]
+    assert sum(entry.is_true_of(cases) for entry in own_entries) == 1
 
 
 @pytest.mark.quick_cases(12)
@@ -94,8 +96,14 @@ def test_a_setting_whose_rule_has_changed_has_one_entry_in_each_model_version(ke
         (PLAN | {"settings": {"model_version": 10}}, {"arrival_hours": 72, "incentive": "high"}, []),
         (PLAN, {"incentive": "high"}, ["incentive"]),
         (PLAN, {"troops": "10k..60k"}, ["troops"]),
-        (PLAN, {"guarantee_years": 15}, ["term"]),
-        (PLAN, {"signature_day": 180}, ["late_signature"]),
+        (PLAN | OF_14, {"guarantee_years": 15}, ["term"]),
+        (PLAN | OF_14, {"signature_day": 30}, ["late_signature", "first_review"]),
+        (PLAN, {"signature_day": 30, "endings.review_days": 14, "payoff.peace_ends": 0}, []),
+        (
+            PLAN | {"settings": {"bad_faith": 1, "model_version": 14}},
+            {"signature_day": 30},
+            ["bad_faith", "late_signature"],
+        ),
         (PLAN, {"army": 600_000}, ["army_deters"]),
         (PLAN, {"army": 600_000, "army_exponent": 0}, ["army_only_halts"]),
         (PLAN | {"settings": {"model_version": 13}}, {"army": 600_000}, ["army_only_halts"]),
@@ -112,6 +120,18 @@ def test_a_setting_whose_rule_has_changed_has_one_entry_in_each_model_version(ke
 )
 def test_a_setting_gets_exactly_its_own_assumptions(fields, changes, expected):
     assert assumed(Study(**fields), changes) == expected
+
+
+@pytest.mark.parametrize(
+    ("changes", "expected"),
+    [
+        ({"signature_day": 180}, ["late_signature", "first_review", "later_war"]),
+        ({"signature_day": 180, "payoff.later_war": 0}, ["first_review"]),
+        ({"guarantee_years": 15}, ["term", "later_war"]),
+    ],
+)
+def test_from_version_15_an_answer_on_timing_names_the_weight_of_a_later_war(changes, expected, model_15):
+    assert assumed(Study(**PLAN), changes) == expected
 
 
 def test_frameworks_get_the_assumptions_of_the_clauses_in_which_they_differ(tmp_path):
