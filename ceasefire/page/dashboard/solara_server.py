@@ -15,6 +15,7 @@ from starlette.responses import PlainTextResponse
 from starlette.routing import Mount
 from starlette.staticfiles import StaticFiles
 
+from ceasefire.page.dashboard.messages import screened, separate_control_channels
 from ceasefire.page.server.gate import AccessRules, Gate
 from ceasefire.page.server.routes import application as pages
 from ceasefire.page.server.serving import access_rules, open_browser, print_address
@@ -62,7 +63,7 @@ class SolaraWithPage:
         elif self._opens(path) and len(kernel_context.contexts) >= self.places:
             words = f"This server is at its limit of {self.places} visitors. Try again when someone has left."
             app = PlainTextResponse(words, 503)
-        await app(scope, receive, send)
+        await app(scope, screened(receive), send)
 
     def _opens(self, path: str) -> bool:
         """Return whether a request for this path would start a new dashboard session."""
@@ -107,6 +108,7 @@ def _install(results: Path, rules: AccessRules) -> Any:
     """
     application: Any = starlette.app
     configure(rules.keep)
+    separate_control_channels()
     inner = application.middleware_stack or application.build_middleware_stack()
     application.middleware_stack = Gate(
         SolaraWithPage(inner, pages(results, rules), rules.sessions), rules, POLICY
