@@ -15,9 +15,21 @@ from environment.engine.layout import result_dtype
 from environment.outcome_names import derived_columns
 from environment.outcomes import Column, Totals, outcome_columns
 from environment.rules.draws import HOUR
+from environment.state import ATTACK
 
 ONGOING = "ongoing"
 """Value of the ``ending`` outcome while a run is in progress."""
+
+
+def result_so_far(model: Any) -> NDArray[Any]:
+    """Return a model's ``result`` with the major attacks that are under way, which the run counts when they end."""
+    result: NDArray[Any] = model.result
+    state = model.live.state
+    if state["ending"] < 0 and ATTACK in state["v_level"].tolist():
+        violations = result.view(result_dtype())["t_violations"][0]
+        for slot in np.flatnonzero(state["v_level"] == ATTACK):
+            violations[slot // model.world.sectors, state["v_source"][slot], ATTACK] += 1
+    return result
 
 
 def outcomes_so_far(world: World, states: NDArray[Any], hours: NDArray[np.float64]) -> dict[str, Column]:
@@ -68,7 +80,7 @@ class OutcomeSeries(DataCollector):  # type: ignore[misc]  # Mesa ships no types
     def collect(self, model: Any) -> None:
         """Store the model's current totals, unless they were already stored at this time."""
         if not self._collection_steps or self._collection_steps[-1] != model.time:
-            result = model.result
+            result = result_so_far(model)
             self._collection_steps.append(model.time)
             beliefs: Any = getattr(model.parties.leaderships[RUSSIA], "beliefs", None)
             if hasattr(beliefs, "promised"):  # a user's class may have unrelated beliefs

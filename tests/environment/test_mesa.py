@@ -23,6 +23,7 @@ from ceasefire import BadInput, CeasefireModel
 from environment.engine.compiler.kernel import ROOT
 from environment.log import Event
 from environment.parties import Parties, Situation
+from environment.rules.draws import HOUR
 from experiments.compose import Composition
 from experiments.settings.scenario import resolve
 from experiments.uncertainty.parameter_sets import replication_scenario, set_index
@@ -389,3 +390,22 @@ def test_an_example_runs(name: str, monkeypatch: pytest.MonkeyPatch, tmp_path: P
 @pytest.mark.parametrize("name", SCRIPTS)
 def test_an_example_runs_in_a_fresh_process(name: str, tmp_path: Path) -> None:
     python(ROOT / "examples" / name, cwd=tmp_path)
+
+
+@pytest.mark.slow
+def test_the_collector_counts_a_major_attack_from_its_start():
+    attacks = 0
+    for replication in range(4):
+        model = CeasefireModel(violator="strongly", replication=replication, hours_per_step=24)
+        while model.running:
+            model.step()
+        rises = (row for row in model.log if row.event in (Event.VIOLATION_BEGINS, Event.VIOLATION_ESCALATES))
+        starts = [row.time / HOUR for row in rises if (row.actor, row.level) == (0, 5)]
+        counts = model.datacollector.get_model_vars_dataframe()["major_attacks"]
+        assert counts.tolist() == [sum(start <= hour for start in starts) for hour in counts.index]
+        if starts:
+            again = CeasefireModel(violator="strongly", replication=replication)
+            again.run_until(starts[0])
+            assert again.outcomes()["major_attacks"] == 1
+        attacks += len(starts)
+    assert attacks

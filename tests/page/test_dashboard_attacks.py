@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import copy
 import math
+import random
 import re
 
 import pytest
@@ -72,6 +74,20 @@ def test_the_jumps_stop_once_within_each_major_attack_and_change_no_event(framew
         assert model.log == whole.log
         stops += len(hours)
     assert stops
+
+
+@pytest.mark.parametrize("seed", range(4))
+def test_a_jump_collects_the_rows_that_steps_would(seed):
+    dice = random.Random(seed)
+    model = DashboardModel(**OPENING | {"hours_per_step": dice.choice([1, 3, 24]), "days": 60})
+    for jump in ("run_to_next_event", "run_to_next_attack", "step", "run_to_next_event", "run_to_ending"):
+        stepped = copy.deepcopy(model)
+        getattr(model, jump)()
+        while stepped.time < model.time:
+            stepped.step()
+        rows, expected = (each.datacollector.get_model_vars_dataframe() for each in (model, stepped))
+        assert rows.iloc[:-1].equals(expected.iloc[:-1]) and rows.index[-1] == model.time
+    assert rows.equals(expected)
 
 
 def test_an_agent_that_fails_later_does_not_prevent_the_jump():

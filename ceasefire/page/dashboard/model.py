@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import copy
+import math
 import threading
 from bisect import bisect_left
 from collections.abc import Sequence
@@ -68,8 +69,20 @@ class DashboardModel(CeasefireModel):
         """Whether a step takes at most an hour, because the attack of `run_to_next_attack` is still under way."""
         return bool(self.time < self._slow_until)
 
+    @property
+    def _end_of_step(self) -> float:
+        return float(self.time + (min(1, self.hours_per_step) if self.is_slowed else self.hours_per_step))
+
     def _next_step(self) -> None:
-        self.run_for(min(1, self.hours_per_step) if self.is_slowed else self.hours_per_step)
+        self.run_until(self._end_of_step)
+
+    def _step_until(self, hour: float) -> None:
+        """Take the steps up to an hour or the ending, so that each collects its data. The last one may be shorter."""
+        while True:
+            with MODEL_LOCK:
+                self.run_until(min(self._end_of_step, hour))
+                if self.over or self.time >= hour:
+                    return
 
     def run_to_next_attack(self) -> bool:
         """Advance to the next `AttackCall`, and return whether there is one. If not, the model stays where it is."""
@@ -79,7 +92,7 @@ class DashboardModel(CeasefireModel):
                 ahead.run()
             call = next((each for each in attack_calls(ahead.live.log) if each.time > self.now), None)
             if call:
-                self.run_until(call.time / HOUR)
+                self._step_until(call.time / HOUR)
                 self._slow_until = call.end / HOUR
             return call is not None
 
@@ -90,14 +103,13 @@ class DashboardModel(CeasefireModel):
             while not ahead.over:
                 ahead.run_for(72)
                 if found := next((row for row in ahead.log[known:] if row.event in NOTABLE), None):
-                    self.run_until(found.time / HOUR)
+                    self._step_until(found.time / HOUR)
                     return
 
     def run_to_ending(self) -> None:
         """Take all remaining steps without drawing them."""
-        while not self.over:
-            with MODEL_LOCK:
-                self.run_for(self.hours_per_step)
+        if not self.over:
+            self._step_until(math.inf)
 
 
 def has_failed(model: CeasefireModel) -> bool:

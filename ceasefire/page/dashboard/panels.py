@@ -5,7 +5,7 @@ from __future__ import annotations
 import copy
 import logging
 from collections.abc import Callable, Sequence
-from typing import Any
+from typing import Any, cast
 from weakref import WeakKeyDictionary
 
 import pandas as pd
@@ -32,21 +32,22 @@ def load_panels(references: Sequence[str]) -> None:
     ----------
     references : sequence of str
         Each is ``FILE.py:NAME`` and names a function of the model. The function draws with Solara, or returns a
-        string, a pandas data frame or a Matplotlib figure.
+        string, a pandas data frame or a Matplotlib figure. It may also be one of Mesa's components, such as the
+        result of ``make_plot_component``.
 
     Raises
     ------
     BadInput
         If a file cannot be imported or lacks the function.
     """
-    panels = [
-        (reference.rpartition(":")[2], named_in_file("--panel", reference, "NAME"))
-        for reference in references
-    ]
-    for reference, (_, draw) in zip(references, panels, strict=True):
-        if not callable(draw):
-            raise BadInput("--panel", reference, "FILE.py:NAME with a function or component of that file")
-    _panels[:] = panels
+    _panels[:] = [(reference.rpartition(":")[2], _load(reference)) for reference in references]
+
+
+def _load(reference: str) -> Draw:
+    match named_in_file("--panel", reference, "NAME"):
+        case (draw, int()) | draw if callable(draw):  # Mesa pairs a component with the number of its tab
+            return cast("Draw", draw)
+    raise BadInput("--panel", reference, "FILE.py:NAME with a function or component of that file")
 
 
 def panel(name: str, draw: Draw) -> Callable[[CeasefireModel], Any]:
