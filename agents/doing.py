@@ -32,7 +32,7 @@ RESPONSES = SENDS, DELIVERED, DECLINES, BLOCKED, IDLE
 TAKES_PART = "takes part"
 """The activity that is reported for any third party."""
 CALLS = Event.TIER_OPENED, Event.TIER_CALLED_AGAIN
-NO_QUORUM = "It was willing, but too few others agreed to reach the tier's quorum."
+NO_QUORUM = "It is blocked: it was willing, but too few others agreed to reach the tier's quorum."
 
 
 class Activity(NamedTuple):
@@ -188,7 +188,7 @@ class Snapshot:
         if state not in call.answers:
             did = "declined" if call.answers else "takes no part"
             return called._replace(
-                why=f"The state that leads the tier ({call.terms.lead}) {did}, so it was not asked."
+                why=f"It is blocked, because the state that leads the tier ({call.terms.lead}) {did}."
             )
         why = self._explanation(index, case, tier, response)
         if arrival := response.arrivals.get(state):

@@ -12,7 +12,7 @@ from environment.log import Row, record
 from environment.narration.choice_words import CHOICES, reason_phrases
 from environment.narration.responses import BLOCKED, DECLINE, FORCE, STATUSES, SUPPORT, Call, Responses
 from environment.parameters import level_names
-from environment.support.formatting import format_points, who
+from environment.support.formatting import format_percent, format_points, who
 from environment.talks.sentences import (
     TALKS_DESCRIPTIONS,
     EventRecord,
@@ -147,7 +147,7 @@ def _reliability_changes(e: EventRecord) -> str:
 
 
 def _result_of_exchange(e: EventRecord) -> str:
-    chance = f"{e['chance']:.3f}" if e["chance"] >= 0.0005 or not e["chance"] else "below 0.001"
+    chance = format_percent(e["chance"], 1)
     return "and it becomes direct war" if e["war"] == "yes" else f"(risk of direct war {chance})"
 
 
@@ -242,6 +242,18 @@ DESCRIPTIONS: dict[str, Callable[[EventRecord], str]] = {
     **TALKS_DESCRIPTIONS,
 }
 """Maps the name of every event to the function that describes it."""
+NEWS: dict[str, Callable[[EventRecord], str]] = DESCRIPTIONS | {
+    "verified": lambda e: (
+        f"{_accused(e)} in the {e['sector']} sector is verified, with {format_percent(e['posterior'])} certainty"
+    ),
+    "tier_opened": lambda e: (
+        f"tier {e['tier']} is called{' after its deadline' if e['late'] == 'yes' else ''}"
+    ),
+    "tier_called_again": lambda e: (
+        f"tier {e['tier']} is called again, because the breach is now a major attack"
+    ),
+}
+"""The same for a screen, in the words of its cards and without the numbers that trace an incident through a log."""
 
 
 def _line(event: EventRecord, text: str) -> str:

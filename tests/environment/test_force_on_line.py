@@ -30,7 +30,7 @@ def test_a_renunciation_hits_the_deployed_part_of_the_force():
     assert hit.outcomes["war_risk"] == pytest.approx(0.04) and spared.outcomes["war_risk"] == 0
     assert not spared.find(Event.TRIPWIRE_HIT)
     [(_, line)] = every_event([row])
-    assert "50% deployed, exchanges fire with Russian forces (risk of direct war 0.040)" in line
+    assert "50% deployed, exchanges fire with Russian forces (risk of direct war 4.0%)" in line
 
 
 def test_the_exchange_can_become_a_direct_war():

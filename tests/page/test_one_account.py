@@ -27,7 +27,7 @@ from environment.state import ATTACK, WAITING
 from experiments.settings.scenario import listed_frameworks, partner_tiers, resolve
 
 CALLS = Event.TIER_OPENED, Event.TIER_CALLED_AGAIN
-TILES = {"sends forces": "force", "supports": "support", "declines": "decline", "is blocked": "blocked"}
+TILES = {"sends forces": "force", "supports": "support", "declines": "decline", "blocked": "blocked"}
 CARDS = {
     "force": "sends? combat",
     "support": "supports? without",
@@ -96,7 +96,9 @@ def counted_on(card: str) -> Counter:
 def on_tiles(model: CeasefireModel) -> dict[str, str]:
     """Return the status on the tile of each state that has been called."""
     html = state_tiles(model, Snapshot(model), model.time)
-    tiles = re.findall(r"<span>([^<*]+)\*?</span> <b>(.*?)(?: ✓)?</b>", html)
+    tiles = re.findall(
+        r'<span>([^<*]+)\*?</span> <(?:b|span class="blocked")>(.*?)(?: ✓| at tier .)?</', html
+    )
     return {name: TILES[words] for name, words in tiles if words != "not asked"}
 
 

@@ -52,6 +52,8 @@ class Visit:
         control.v_model = value
         if type(control) is ipyvuetify.TextField:
             control.fire_event("keyup.enter", None)
+        elif "change" in control._events:
+            control.fire_event("change", value)  # as when a slider is released
 
     def with_class(self, names: str) -> list[Any]:
         """Return the widgets that have exactly some CSS classes."""

@@ -119,7 +119,7 @@ def _only_for(tier: Tier) -> str:
 
 
 def uncalled_card(breach: Breach, tier: Tier, now: float) -> Card:
-    """Return the card of a tier that has not been called in a breach."""
+    """Return the card of a tier that has not been called in a breach, while the run goes on."""
     opens, due = (breach.start + each.value - now for each in (tier.opens_hours, tier.deadline_hours))
     if breach.end < math.inf:
         return Card("", "Not called.")
@@ -136,7 +136,7 @@ def uncalled_card(breach: Breach, tier: Tier, now: float) -> Card:
 
 
 def called_card(response: TierResponse, end: float) -> Card:
-    """Return the card of a tier that has been called. It stands still from the hour `end`, when the breach ended."""
+    """Return the card of a tier that has been called. It stands still from `end`, when the breach or run ended."""
     call = response.latest
     if call.is_local:
         is_sent = call.answers.get(UKRAINE, False)

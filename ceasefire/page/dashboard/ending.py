@@ -108,9 +108,12 @@ def _response_to_attack(model: CeasefireModel, attack: Violation) -> str:
             f"It was not verified as a breach by {attack.side} in time, so no partner was asked to halt it."
         )
     called = {number: tier for number, tier in case.tiers.items() if tier.latest.statuses}
-    sentences = [f"At tier {number}, {_result(tier)}." for number, tier in called.items()]
-    if any(tier.arrivals for tier in called.values()):
-        sentences.append("Such help makes a halt more likely, but not certain.")
+    sentences = []
+    helping = max((number for number, tier in called.items() if tier.arrivals), default=None)
+    for number, tier in sorted(called.items()):
+        sentences.append(f"At tier {number}, {_result(tier)}.")
+        if number == helping:
+            sentences.append("Such help makes a halt more likely, but not certain.")
     return " ".join(sentences) or "No partner had yet been asked to halt it."
 
 

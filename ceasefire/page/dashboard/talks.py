@@ -21,6 +21,7 @@ from ceasefire.page.dashboard.model import MODEL_LOCK
 from ceasefire.page.dashboard.pace import pace
 from ceasefire.page.dashboard.side_menu import Menu, dashboard, initial_values, press
 from environment.support.plain_values import whole_number
+from environment.talks.packages import PRINCIPALS
 from environment.talks.parameters import schema
 from experiments.talks.course import first_talks
 from experiments.talks.engine import TRUCES, course, prepare
@@ -123,6 +124,7 @@ def negotiation(model: WatchedTalks) -> None:
         demands = Demands(talks.space, model.talks.meeting(), talks.values)
         finding = demands.finding()
         status = model.agreement if demands.is_agreed else f"<p>{escape(_proposal_words(demands))}</p>"
+        replies = " ".join([f"{finding}.", *map(demands.summary, PRINCIPALS)])
         figure = demands_figure(demands)
         [chart] = rendered(figure, "demands", finding, finding, ["svg"]).values()
 
@@ -138,6 +140,7 @@ def negotiation(model: WatchedTalks) -> None:
             else:
                 solara.Button("Start from round 1", on_click=partial(press, page, "Reset"), small=True)
         solara.HTML(unsafe_innerHTML=status, classes=["status"], attributes={"role": "status"})
+        solara.HTML(unsafe_innerHTML=escape(replies), classes=["replies"], attributes={"role": "status"})
         source = f"data:image/svg+xml;base64,{b64encode(chart).decode()}"
         solara.HTML("img", style={"width": "100%"}, attributes={"src": source, "alt": finding})
     if not model.is_preview:

@@ -22,7 +22,7 @@ STATUSES = {
     "force": ("sends forces", "sends combat forces"),
     "support": ("supports", "supports without combat"),
     "decline": ("declines", "declines"),
-    "blocked": ("is blocked", "is blocked by the lead or a quorum"),
+    "blocked": ("is blocked", "is blocked"),
     "idle": ("not asked", "not asked"),
 }
 """The words for each status on a tile, and in the legend."""
@@ -77,6 +77,11 @@ def state_tiles(model: CeasefireModel, snapshot: Snapshot, now: float) -> str:
     partners = [k for k in range(len(tables.states())) if k != model.world.ukraine_state and weights[k] > 0]
     partners.sort(key=lambda k: -weights[k])
     tiles, statuses, asked = "", [], strongest(responses.values())
+    blocked = {
+        number: states
+        for number, each in sorted(responses.items())
+        if (states := each.latest.having(BLOCKED))
+    }
     for k in partners:
         state, activities = tables.states()[k], snapshot.responder(k)
         status, has_arrived, _ = asked.get(state.name, Tile())
@@ -86,12 +91,22 @@ def state_tiles(model: CeasefireModel, snapshot: Snapshot, now: float) -> str:
         arrival = " ✓" if has_arrived else ""
         tip = f"<b>{state.name}</b>, strength {weights[k]:g}. Public pledge: {escape(state.pledge)}."
         tip += "".join(response_text(each, now) for each in activities)
-        tile = with_tip(f"<span>{label}</span> <b>{choice}{arrival}</b>", state.name, tip)
+        blocks = "".join(
+            f' <span class="blocked">blocked at tier {number}</span>'
+            for number, states in blocked.items()
+            if state.name in states
+        )
+        words = "" if status == BLOCKED else f" <b>{choice}{arrival}</b>"
+        tile = with_tip(f"<span>{label}</span>{words}{blocks}", state.name, tip)
         tiles += f'<li class="party {status}" style="--strength:{weights[k] / weights[partners[0]]:.1%}">{tile}</li>'
-    legend = "".join(
-        f'<li class="{status}"><i>&nbsp;</i>{words}: {statuses.count(status)}</li>'
+    entries = [
+        (status, words, statuses.count(status))
         for status, (_, words) in STATUSES.items()
-        if status != BLOCKED or status in statuses
+        if status != BLOCKED
+    ]
+    entries += [(BLOCKED, f"blocked at tier {number}", len(states)) for number, states in blocked.items()]
+    legend = "".join(
+        f'<li class="{status}"><i>&nbsp;</i>{words}: {count}</li>' for status, words, count in entries
     )
     css_class = "partners" if asked or model.totals.commitments_called else "partners empty"
     return f"""<div class="{css_class}"><div class="title-row"><h3>{subject}</h3>

@@ -23,7 +23,7 @@ KEY = {
     "incursion": "incursion",
     "minor": "fire or strikes",
     "responding": "respond",
-    "asked": "decline",
+    "asked": "do not",
 }
 READ = {*NOTABLE, Event.CASE_OPENED, Event.OPTION_CHOSEN, Event.STRATEGIC_REVIEW}
 """The events that a timeline needs."""
