@@ -20,7 +20,8 @@ SELECTED = "model_version_selected"
 """The key of provenance.json that says that the study selected an earlier version."""
 ESTIMATOR = 4
 """The version of the estimators. Increment it whenever the same runs can give other published estimates."""
-LIBRARIES = ("numba", "numpy", "pyarrow")  # their versions affect the bytes of a shard
+NUMERICAL = ("numba", "numpy")  # their versions can affect the outcomes of a run
+LIBRARIES = (*NUMERICAL, "pyarrow")  # their versions affect the bytes of a shard
 SHORT = 16  # hexadecimal digits of a scenario's digest in a row
 SHARD_FORMAT = 2
 """Layout of the shards. Format 1 was that of model versions up to 7, whose folders open but cannot be resumed."""

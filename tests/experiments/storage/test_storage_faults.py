@@ -274,7 +274,7 @@ def test_resume_rejects_other_rules_despite_damaged_provenance(copy, tmp_path, m
         sweep(copy, resume=True)
 
 
-@pytest.mark.parametrize("name", ["numpy", "numba", "pyarrow"])
+@pytest.mark.parametrize("name", ["numpy", "numba"])
 def test_resume_rejects_another_library_version(copy, name):
     said = json.loads((copy / "provenance.json").read_text("utf-8"))
     store_file(
@@ -282,6 +282,18 @@ def test_resume_rejects_another_library_version(copy, name):
     )
     with pytest.raises(BadInput, match=f"version of {name}: got .*; allowed: '0.1'"):
         sweep(copy, resume=True)
+
+
+def test_a_folder_that_another_pyarrow_wrote_is_resumed(copy):
+    before = load(copy)
+    said = json.loads((copy / "provenance.json").read_text("utf-8"))
+    store_file(
+        copy,
+        "provenance.json",
+        json.dumps(said | {"versions": said["versions"] | {"pyarrow": "0.1"}}).encode(),
+    )
+    min((copy / "runs").glob("*.parquet")).unlink()
+    assert load(sweep(copy, resume=True)).equals(before)
 
 
 @pytest.mark.slow
