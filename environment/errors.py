@@ -21,6 +21,8 @@ BACKSLASH = r"; write a Windows path in single quotes: 'C:\Users\me\own.toml'"
 ESCAPED_PATH = re.compile(r"[^=]*[\b\t\n\f\r][^=]*\.[A-Za-z]{2,7}(:\w+)?")
 r"""A file name in which TOML has read a backslash as an escape, as in "plans\new.toml"."""
 LONGEST_PATH = 1000  # characters that are matched against it
+CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
+"""The codes that command a terminal, or change the direction of the text that follows."""
 
 
 class CeasefireError(Exception):
@@ -111,7 +113,8 @@ class BadInput(CeasefireError):
         tail = f"; did you mean {self.nearest!r}?" if self.nearest else ""
         if _is_escaped_path(self.received) or _is_escaped_path(self.where):
             tail = BACKSLASH
-        return f"{head}{self.field}: got {_short(self.received)}; allowed: {self.allowed}{more}{tail}"
+        line = f"{head}{self.field}: got {_short(self.received)}; allowed: {self.allowed}{more}{tail}"
+        return spell_out_controls(line)  # a field may be a key from somebody else's file
 
     def __reduce__(self) -> tuple[Any, ...]:
         """Pickle the keyword arguments too, so that the error can be passed between processes."""
@@ -158,6 +161,11 @@ def nearest(name: str, names: Iterable[str]) -> str | None:
 
 def _is_escaped_path(value: object) -> bool:
     return isinstance(value, str) and len(value) <= LONGEST_PATH and bool(ESCAPED_PATH.fullmatch(value))
+
+
+def spell_out_controls(text: str) -> str:
+    """Return a text with its control codes written as escapes, so that no terminal or document obeys them."""
+    return CONTROL.sub(lambda code: code[0].encode("unicode_escape").decode(), text)
 
 
 def _short(value: Any, limit: int = 120) -> str:

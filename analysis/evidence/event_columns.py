@@ -11,7 +11,7 @@ import numpy as np
 import pandas as pd
 from pandas.api.types import union_categoricals
 
-from environment.errors import BadInput
+from environment.errors import BadInput, spell_out_controls
 from environment.support.file_limits import MOST_ROWS
 
 CHUNK = 20_000
@@ -49,8 +49,6 @@ GED = {
 """Column positions in UCDP's event files, for releases that have no header row."""
 DATES = "dates named event_date (ACLED), date_start (UCDP) or date"
 DATED = re.compile(r"\d{4}-\d\d-\d\d")
-CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
-"""The codes that command a terminal, or change the direction of the text that follows."""
 PAGE = 5000
 """The default number of events in one page of ACLED's API."""
 
@@ -127,11 +125,10 @@ def cell_text(cell: Any) -> str:
 
 
 def without_controls(text: str) -> str:
-    """Return a text on one line, with its control codes spelled out so that no terminal or document obeys them."""
+    """Return a text on one line, with its control codes spelled out."""
     if text.isprintable():
         return text
-    one_line = " ".join(text.rstrip("\0").split())
-    return CONTROL.sub(lambda code: code[0].encode("unicode_escape").decode(), one_line)
+    return spell_out_controls(" ".join(text.rstrip("\0").split()))
 
 
 def _categories(texts: list[str], codes: Any) -> Any:

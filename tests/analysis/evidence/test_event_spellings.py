@@ -207,3 +207,9 @@ def test_control_codes_in_an_event_file_stay_text(code, shown, read):
     events = read(json.dumps({"data": rows, "data_query_restrictions": {name: 1}}))
     assert (events.country, events.regions, events.others) == (plain, {plain: 1}, {plain: 1})
     assert f"restricted by {plain}" in events.notes[0]
+
+
+def test_control_codes_in_a_refusal_stay_text(read):
+    with pytest.raises(BadInput, match=re.escape(r"count of 2021-07-01 10:00 (\x1b[2J)")):
+        read("date,count\n2021-07-01 10:00 (\x1b[2J),many\n")
+    assert str(BadInput("key\x1b[31m", 1, "a known key")).startswith(r"key\x1b[31m: got 1")
