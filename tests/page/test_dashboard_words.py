@@ -53,7 +53,7 @@ def test_the_news_are_plain_and_no_card_denies_a_violation_on_the_map(replicatio
             unverified += 1
         model.run_to_next_event()
     assert unverified and re.search(r"is verified, with >?\d+% certainty", news) and "is called" in news
-    assert not re.search(r"incident \d|attempt|confirmed|opens|activated|\b0\.\d+(?![\d%])", news)
+    assert not re.search(r"incident \d|attempt|confirmed|opens|activated|and Siversk|\b0\.\d+(?![\d%])", news)
 
 
 def test_no_card_of_a_finished_run_says_that_it_goes_on():
