@@ -327,7 +327,7 @@ def response_curves(
         for setting, values in numbers.groupby(np.array(other_settings), sort=False):
             for incentive in sorted(by_incentive, key=TYPES.index):
                 for each in by_incentive[incentive]:
-                    cases = ((value, each.arms(point)) for point, value in values.sort_values().items())
+                    cases = ((values[point], each.arms(point)) for point in values.sort_values().index)
                     tested = [(float(value), *arms) for value, arms in cases if arms]
                     labels = {"outcome": each.outcome, "violator": incentive, "parameter": name}
                     if len(tested) > 1:

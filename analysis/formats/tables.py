@@ -17,7 +17,6 @@ from analysis.formats.latex_signs import SIGNS
 from analysis.formats.table_files import csv_text
 from analysis.wording.named_numbers import NamedEstimate, finite
 from analysis.wording.notes import ADVICE, Note, Rank, in_brief
-from analysis.wording.setting_words import setting_label
 from environment.errors import BadInput
 from environment.support.formatting import aligned
 
@@ -259,11 +258,6 @@ def _stacked(lines: Sequence[str], side: str, anchor: str) -> str:
     return (
         rf"\begin{{tabular}}[{anchor}]{{@{{}}{side}@{{}}}}{content}\end{{tabular}}" if lines[1:] else content
     )
-
-
-def stacked_key(key: str) -> str:
-    """Return the label of a setting on several lines, for a narrow column heading."""
-    return narrow_head(setting_label(key))
 
 
 def narrow_head(head: str, width: int = HEAD_WIDTH) -> str:

@@ -172,6 +172,7 @@ class Results(ExperimentResults):
     (('reliability',), 'calibrated')
     """
 
+    study: Study
     file_stem = "estimates"
     what_if_note = ""
     """A sentence that says that the opened folder also holds a what-if; empty if it holds none."""

@@ -157,7 +157,7 @@ def describe_findings(table: pd.DataFrame, outcome: str = "violence") -> list[st
     return lines
 
 
-def alternatives_table(study: Study, runs: pd.DataFrame, table: EstimateTable) -> pd.DataFrame | None:
+def alternatives_table(study: Study, table: EstimateTable) -> pd.DataFrame | None:
     """Return `compare_alternatives` for a study's primary outcome; None unless it has alternative assumptions."""
     if named_pair(study) is None:
         return None

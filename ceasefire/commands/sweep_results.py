@@ -73,7 +73,7 @@ def _further_tables(results: Results, sections: Sequence[str]) -> Iterator[str]:
     study = results.study
     yield from detail_tables(results.facts)
     yield from (section.text() for section in build_sections(results, sections))
-    if (compared := alternatives_table(study, results.core_runs, results.table)) is not None:
+    if (compared := alternatives_table(study, results.table)) is not None:
         yield alternatives_text(compared, study.outcomes[0])
     design = same_design(results.source) if results.basis == FIXED and RELIABILITY in study.varied() else None
     if design and (sentence := closed_forms(study, design.scenarios).sentence):

@@ -13,14 +13,12 @@ from analysis.answers.study_notes import StudyNotes
 from analysis.answers.without_effect import study_notes
 from analysis.estimation.estimate_table import OWN, EstimateTable
 from analysis.estimation.talks_quantities import (
-    AGREED,
     CEDING_LINES,
     LASTING,
     SURVIVAL,
     TALKS_QUANTITIES,
     option_key,
 )
-from analysis.results.several_quantities import answer_about
 from analysis.talks.answer import PRESSURE_FROM, WAIVER, pressure_notes, setting_warnings
 from analysis.talks.guarantee_notes import NamedTalks, assumed_effect_notes, guarantee_notes
 from analysis.wording.assumptions import Clauses
@@ -72,8 +70,6 @@ UNUSED_FRAMEWORK = Note(
     "These talks were stored by a release before 3.0, which ignored the framework that each case names.",
     Rank.WARNING,
 )
-ZONE = ("zone_exists", AGREED)
-"""The quantities of the figure ``zone``."""
 
 
 class TalksWording(StudyNotes):
@@ -227,10 +223,3 @@ def talks_experiment(
         days = float(talks_values(study, grid[number])[TALKS_DAYS])
         point.arms.update({name: replace(arm, days=days) for name, arm in point.arms.items()})
     return Experiment.of(TalksWording(study, table, failed=failed))
-
-
-def zone_figure(experiment: Experiment) -> dict[str, bytes]:
-    """Plot how often an agreement is possible and how often it is reached, and return the figure's files by name."""
-    answer = answer_about(experiment, ZONE, "")
-    files = answer.figure_files()
-    return {f"zone{name.removeprefix(answer.file_stem)}": data for name, data in files.items()}

@@ -103,7 +103,7 @@ class WatchedTalks(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
         space = self._setting.space
         whole = course(self._setting, SEED, self._replication, "compiled")
         control = without_given_guarantee(self._setting, self._worth, whole)
-        sentences = answer_sentences(space, whole, control, self._setting.model_version)
+        sentences = answer_sentences(self._setting, whole, control)
         outcome, concessions, _, *assumptions = map(escape, sentences)
         paragraphs = "".join(f"<p>{sentence}</p>" for sentence in (outcome, concessions, *assumptions))
         rows = "".join(_table_row("td", row) for row in terms_rows(space, whole))

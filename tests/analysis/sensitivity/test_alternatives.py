@@ -129,6 +129,6 @@ def test_a_sweep_of_alternatives_verifies_and_matches_its_effects(tmp_path):
     assert "against 'plain'" in text and "violator by reason" in text
     printed("verify", str(folder))
     results = Results(folder)
-    rows = alternatives_table(results.study, results.core_runs, results.table)
+    rows = alternatives_table(results.study, results.table)
     effects = results.effects().query("outcome == 'violence'")
     assert np.allclose(rows["effect"], effects["effect"])
