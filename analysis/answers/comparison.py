@@ -399,10 +399,18 @@ class Comparison:
 
     @property
     def by_factors(self) -> str:
-        """The end of the title: ", by" and the settings that vary; empty if none does."""
+        """The end of the title: ", by" and the settings that vary, and the several changes of a what-if."""
         if self.cases.reference.arm:
             return f", by {self._response}"
-        return f", by {listed([factor.noun for factor in self._factors])}" if self._factors else ""
+        nouns, condition = [factor.noun for factor in self._factors], ""
+        if (
+            self._factors
+            and self._factors[-1].names
+            and self._factors[-1].has_own_labels
+            and self._facts.changes
+        ):
+            nouns, condition = nouns[:-1], f", if {self._factors[-1].name(-1)}"
+        return (f", by {listed(nouns)}" if nouns else "") + condition
 
     def exhibit(self, table: ExhibitTable | None = None) -> Exhibit:
         """Return the exhibit, whose title names the quantity and the settings. A `table` replaces its own."""

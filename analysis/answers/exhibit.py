@@ -148,10 +148,11 @@ class Exhibit:
         """Return the exhibit under another title."""
         return replace(self, question=question)
 
-    def with_notes(self, notes: Iterable[str]) -> Self:
+    def with_notes(self, notes: Iterable[str], with_remedies: bool = False) -> Self:
         """Return the exhibit with further notes, each in the part for its rank. Plain text is a caveat.
 
         The box gets the brief form. A command goes to the advice, and any other full form to the method.
+        `with_remedies` makes the full form of a warning advice too, for a result that prints no method.
         """
         lines = {name: list(getattr(self, name)) for name in LISTS}
         for note in map(Note.of, filter(None, notes)):
@@ -160,7 +161,7 @@ class Exhibit:
                 lines[part].append(note)
             else:
                 lines[part].append(note.brief)
-                if note.command:
+                if note.command or (with_remedies and part == "warnings"):
                     lines["advice"].append(note.beyond_brief)
                 elif note != note.brief:
                     lines["method"].append(note)

@@ -165,7 +165,7 @@ class OutlookResults(Result):
             given=setup_lines(self._simulated_settings, self.scenario.name),
             source=f"{matches.brief} {NO_FORECAST} {intervals.brief}",
             method=[matches, intervals],
-        ).with_notes(map(as_basis, self._notes()))
+        ).with_notes(map(as_basis, self._notes()), with_remedies=True)
 
     def summary(self) -> pd.DataFrame:
         """Return the numbers of the printed table.

@@ -178,7 +178,7 @@ class Run(Result):
             given=setup_lines(simulated_settings(self.scenario, self.scenario.settings)),
             source=f"{identify_run(self.history)} All rows share parameters and random numbers.",
             advice=["Use `ceasefire.compare` to estimate probabilities."],
-        ).with_notes(scenario_caveats(self.scenario))
+        ).with_notes(scenario_caveats(self.scenario), with_remedies=True)
 
     def estimate_rows(self) -> Iterator[EstimateRow]:
         """Yield the ``days_survived`` of this run and of each rerun. A single run has no interval."""

@@ -137,7 +137,7 @@ class Period(NamedTuple):
 
 def has_optional_settings(values: Mapping[str, Value]) -> bool:
     """Return whether a scenario's values have any key besides the parameters and the `SWITCHES`."""
-    return len(values) > len(schema()) + len(SWITCHES)
+    return bool(values.keys() - schema().keys() - SWITCHES.keys())
 
 
 def read_what_ifs(values: Mapping[str, Value]) -> WhatIfs:

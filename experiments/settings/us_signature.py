@@ -23,7 +23,7 @@ from environment.frameworks.framework import TIER_KEYS
 from environment.parameters import NO_TIER, RULES_OF_14, Value
 from experiments.settings.what_ifs import BUILT_IN, PARTNER_RULES, SIGNING, US_SIGNATURE
 
-OWN = "state.USA.reliability"
+US_RELIABILITY = "state.USA.reliability"
 GROUP = "reliability.usa"
 UNANNOUNCED = f"{SIGNING}_unannounced"
 """The schedule for a reliability that the sides do not know of. Its name sorts after `SIGNING`, so it acts later."""
@@ -45,11 +45,19 @@ def with_us_signature(values: Mapping[str, Value]) -> dict[str, Value]:
         return others
     _refuse_conflicts(others, day)
     announced, actual = _reliabilities_on(others, day)
-    signature: dict[str, Value] = {OWN: 0.0, f"{SIGNING}.day": day, f"{SIGNING}.{OWN}": announced}
+    signature: dict[str, Value] = {
+        US_RELIABILITY: 0.0,
+        f"{SIGNING}.day": day,
+        f"{SIGNING}.{US_RELIABILITY}": announced,
+    }
     if actual != announced:
-        signature |= {f"{UNANNOUNCED}.day": day, f"{UNANNOUNCED}.public": 0, f"{UNANNOUNCED}.{OWN}": actual}
+        signature |= {
+            f"{UNANNOUNCED}.day": day,
+            f"{UNANNOUNCED}.public": 0,
+            f"{UNANNOUNCED}.{US_RELIABILITY}": actual,
+        }
     if values[BELIEVED] != NOT_SET:
-        signature |= {f"{UNSIGNED}.day": 0, f"{UNSIGNED}.{OWN}": 0.0}
+        signature |= {f"{UNSIGNED}.day": 0, f"{UNSIGNED}.{US_RELIABILITY}": 0.0}
     if values[RULES_OF_14]:
         signature |= _pledges(others, day)
     return others | _held_back(others, day) | signature
@@ -64,17 +72,17 @@ def _pledges(values: Mapping[str, Value], day: int) -> dict[str, Value]:
         return {}
     pledges: dict[str, Value] = {}
     for each, reliability in announced.items():
-        pledges |= {f"{PLEDGE}_{each}.day": each, f"{PLEDGE}_{each}.{OWN}": reliability}
+        pledges |= {f"{PLEDGE}_{each}.day": each, f"{PLEDGE}_{each}.{US_RELIABILITY}": reliability}
     return pledges
 
 
 def _refuse_conflicts(values: Mapping[str, Value], day: int) -> None:
     tier_keys = [f"reliability.{tier}" for tier in TIER_KEYS]
     for key in tier_keys:
-        if values[key] != NO_TIER and OWN not in values:
+        if values[key] != NO_TIER and US_RELIABILITY not in values:
             allowed = (
                 f"only 0 beside {key}, because the signature gives the United States one reliability in all tiers; "
-                f"state that one with {OWN}, or set reliability.coalition and {GROUP} instead"
+                f"state that one with {US_RELIABILITY}, or set reliability.coalition and {GROUP} instead"
             )
             raise BadInput(US_SIGNATURE, day, allowed)
     if values.get(PARTNER_RULES["usa"], BUILT_IN) != BUILT_IN:
@@ -94,7 +102,7 @@ def _changes_of_us(values: Mapping[str, Value]) -> list[Change]:
 
 def _reliabilities_on(values: Mapping[str, Value], day: int) -> tuple[Value, Value]:
     """Return the announced and the actual reliability that the United States would have on a day without any delay."""
-    announced = actual = values.get(OWN, values[GROUP])
+    announced = actual = values.get(US_RELIABILITY, values[GROUP])
     if values[BELIEVED] != NOT_SET:
         announced = values[BELIEVED]
     for change in _changes_of_us(values):
@@ -113,9 +121,9 @@ def _held_back(values: Mapping[str, Value], day: int) -> dict[str, Value]:
             continue
         _, name, field = key.split(".", 2)
         is_earlier = int(values[f"{SCHEDULE}{name}.day"]) < day
-        if is_earlier and field in (OWN, GROUP):
+        if is_earlier and field in (US_RELIABILITY, GROUP):
             held_back[key] = 0.0
         elif is_earlier and field == RELIABILITY:
             # The narrower setting wins, and the coalition keeps its change.
-            held_back[f"{SCHEDULE}{name}.{OWN}"] = 0.0
+            held_back[f"{SCHEDULE}{name}.{US_RELIABILITY}"] = 0.0
     return held_back

@@ -25,7 +25,7 @@ def test_the_larger_of_two_moves_of_ukraine_alone_is_reported(slopes, monkeypatc
     grid = {key: [LOW, HIGH] for key in FACTORS}
     with invented_model():
         results = ceasefire.sweep(grid, out=tmp_path / "grid", runs=80, workers=1, figures=False)
-    note, *_ = [note for note in results.answer().caveats if note.startswith("With Ukraine alone")]
+    note, *_ = [note for note in results.answer().also if note.startswith("With Ukraine alone")]
     before, after = percentages(note)[:2]
     largest_slope = max(slopes, key=abs)
     _, survival_per_strength = LINES["survival"]

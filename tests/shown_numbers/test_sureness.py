@@ -193,7 +193,7 @@ def test_a_setting_that_moves_ukraine_alone_is_said_to(tmp_path):
     grid = {"army": [600_000, 800_000], "reliability": [0.2, 0.9]}
     results = ceasefire.sweep(grid, out=tmp_path / "army", runs=80, **OPTIONS)
     for quantity, levels in (("survival", "from 38% to 31%"), ("major_attacks", "from 8.4 to 9.3")):
-        [alone] = [note for note in results.about(quantity).answer().caveats if "Ukraine alone" in note]
+        [alone] = [note for note in results.about(quantity).answer().also if "Ukraine alone" in note]
         assert levels in alone and "size of Ukraine's army: 600,000 soldiers" in alone
     by_army = answer_table(results.answer()).dropna(subset="army")
     moved = row_of(by_army, "change in one-year survival with Ukraine alone")

@@ -93,7 +93,10 @@ class BriefingResult(Result, BriefingFiles):
             rests_on=[briefing.faith],
             given=setup_lines(simulated_settings(briefing.scenario, briefing.scenario.settings)),
             source=" ".join(filter(None, [briefing.basis_note, briefing.error_note, NO_FORECAST])),
-        ).with_notes([*study_warnings(study), *study.caveats(), *scenario_assumptions(briefing.scenario)])
+        ).with_notes(
+            [*study_warnings(study), *study.caveats(), *scenario_assumptions(briefing.scenario)],
+            with_remedies=True,
+        )
 
     def summary(self) -> pd.DataFrame:
         """Return the briefing's main estimates for the framework and its baselines.
