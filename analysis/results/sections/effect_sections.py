@@ -19,7 +19,7 @@ import pandas as pd
 from analysis.estimation.contrasts import CONTROL, MOST_POINTS, PAIRS
 from analysis.estimation.deterrence import PARTS, as_improvements, has_parts
 from analysis.estimation.estimate_table import ATTACKS, CALIBRATED
-from analysis.estimation.estimates import CONFIDENCE, FEW
+from analysis.estimation.estimates import CONFIDENCE, FEW, FEW_DECIDING_BLOCKS
 from analysis.estimation.heterogeneity import MOST_PERMUTED
 from analysis.estimation.outcome_estimates import improvement_sign
 from analysis.estimation.point_columns import Row, cell, joined, with_parameters
@@ -145,7 +145,8 @@ def build_sections(
             results.study.violators or results.study.sets_violator() or results.study.ranges()
         ),
         "confidence": CONFIDENCE,
-        "few": FEW,
+        "few": FEW_DECIDING_BLOCKS if results.basis == CALIBRATED else FEW,
+        "units": "parameter sets" if results.basis == CALIBRATED else "run pairs",
         "permuted": MOST_PERMUTED,
         "points": MOST_POINTS,
         "fitted": MOST_FITTED // 2,
