@@ -95,8 +95,22 @@ DIGESTS = {
         },
         studies={"reliability": "090d7f8849c318a5"},
     ),
+    14: Digests(
+        scenario="53fd535fa1db2ab2",
+        talks="8c60d427bdac6f7b",
+        probe="5df08669e6b0d2f0",
+        all_assumptions="9e2e1b36ee8dc814",
+        drawn={
+            "baseline": "e8bb1476d3d4f6eb",
+            "minsk": "5ce3e384ce000f49",
+            "reduced": "fc55e78a2909459c",
+            "hardly": "f6d162e2252baf8f",
+            "beside": "470155d7e2afcfad",
+        },
+        studies={"reliability": "dd6a3ddd4ccc2f55"},
+    ),
 }
-VERSIONS = [version for version in SELECTABLE if version > 9]
+VERSIONS = sorted({*SELECTABLE, *DIGESTS} - {9})
 
 
 @pytest.mark.parametrize("version", VERSIONS)
