@@ -265,9 +265,14 @@ def _times(count: int) -> str:
     return {1: "once", 2: "twice"}.get(count, f"{count} times")
 
 
+def whole_minutes(hours: float) -> int:
+    """Return the minutes since the cease-fire began that a clock shows at an instant."""
+    return int(hours * 60)
+
+
 def when(hours: float) -> str:
     """Return an instant as its day and time of day, such as "day 12, 06:30"."""
-    minutes = int(hours * 60)
+    minutes = whole_minutes(hours)
     return f"day {minutes // 1440}, {minutes // 60 % 24:02d}:{minutes % 60:02d}"
 
 

@@ -15,6 +15,7 @@ from ceasefire.page.dashboard import pictures
 from ceasefire.page.dashboard.ending import explain_ending
 from ceasefire.page.dashboard.tiles import state_tiles
 from ceasefire.page.replay.playback import Playback
+from ceasefire.page.replay.rows import rounded_hour
 from ceasefire.page.tools.seat_screens import ending_screen, summary
 from environment.data import tables
 from environment.engine.compiled_scenario import SIDES
@@ -179,13 +180,17 @@ def check_calls(game: Game, story: dict, seen: Counter) -> None:
         if note.is_call
     }
     for event in (record(row) for row in game.rows if row.event in CALLS):
-        hour, tier, again = round(event["t"], 2), event["tier"], "again " * (event["event"] != "tier_opened")
+        hour, tier, again = (
+            rounded_hour(event["t"]),
+            event["tier"],
+            "again " * (event["event"] != "tier_opened"),
+        )
         assert f"Tier {tier} is called {again}{at(event['sector'])}: " in captions[hour]
         assert (event["sector"], hour, f"Tier {tier}") in in_rows
     for news in (each for decision in game.earlier_decisions for each in decision.events if each["sector"]):
         told = re.fullmatch(r"(?:At tier \d,|An earlier.*result:) (.*)\.", news["text"])
         if told and not re.search("before you|too weak|^the United States", told[1]):
-            assert told[1] in captions[round(news["hours"], 2)], news
+            assert told[1] in captions[rounded_hour(news["hours"])], news
             seen["news"] += 1
         if told := re.search(
             r"wait for tier \d is over: ([\d.]+)% .* and ([\d.]+)% is required", news["text"]

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import random
 from typing import Any
 
 import pytest
 
+from ceasefire.game.news import when
 from ceasefire.page.replay.playback import GRAVE, MOST, Playback
+from ceasefire.page.replay.rows import rounded_hour
 from environment.frameworks import framework as frameworks
 from environment.log import record
 from experiments.compiled import run, simulate_many
@@ -63,6 +66,26 @@ def test_rows_show_the_inquiry_and_ukraines_action_at_their_hours() -> None:
 def test_events_minutes_apart_keep_their_own_times() -> None:
     story = played(ATTACK, event(100.2, "halted", "Russia"), COLLAPSE)
     assert [moment["t"] for moment in story["moments"] if "is halted" in moment["text"]] == [100.2]
+
+
+def test_a_caption_counts_the_hours_of_a_major_attack_apart_from_its_incursion() -> None:
+    incursion, escalation = {**ATTACK, "level": 4}, event(124, "violation_escalates", "Russia", level=5)
+    assert (
+        "The major attack at Lyman is halted after 107 hours. Before that, it was a local incursion for 24 hours."
+        in captions(played(incursion, escalation, event(231, "halted", "Russia")))
+    )
+    assert captions(played(incursion, event(101, "halted", "Russia"))).endswith(
+        "The local incursion at Lyman is halted after 1 hour."
+    )
+
+
+def test_a_rounded_hour_keeps_its_order_and_the_time_that_a_seat_shows() -> None:
+    draw = random.Random(1).uniform
+    hours = sorted(draw(0, longest) for longest in (1, 87_600) for _ in range(2000))
+    rounded = [rounded_hour(hour) for hour in hours]
+    assert rounded == sorted(rounded) and rounded == pytest.approx(hours, abs=0.01)
+    # As in lanes.js, a margin absorbs the error of a decimal fraction.
+    assert [when(hour + 1e-8) for hour in rounded] == [when(hour) for hour in hours]
 
 
 def test_a_major_attack_is_marked_and_its_caption_names_the_place() -> None:

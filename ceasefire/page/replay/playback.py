@@ -30,10 +30,11 @@ from analysis.one_run.history import (
 )
 from analysis.wording.phrases import capital
 from analysis.wording.places import at
-from ceasefire.page.replay.rows import breach_rows
+from ceasefire.page.replay.rows import breach_rows, rounded_hour
 from environment.engine.compiled_scenario import World
 from environment.narration.responses import BLOCKED, UKRAINE, Call, Event
 from environment.narration.sentences import DESCRIPTIONS
+from environment.support.formatting import counted
 
 LEVELS = LEVEL_PHRASES
 BEGINS = ("", *(f"begins {level}" for level in LEVELS[1:]))
@@ -100,14 +101,14 @@ class Playback(History):
                 {
                     "side": violation.side,
                     "sector": violation.sector,
-                    "steps": [[round(t, 2), level] for t, level in violation.steps],
+                    "steps": [[rounded_hour(t), level] for t, level in violation.steps],
                     "to": _hour(violation.end),
                 }
                 for violation in self.violations
             ],
             "breaches": list(breaches_of(self)),
             "strikes": self.strikes,
-            "moments": [{**vars(each), "t": round(each.t, 2), "key": each in marked} for each in moments],
+            "moments": [{**vars(each), "t": rounded_hour(each.t), "key": each in marked} for each in moments],
         }
 
     def note(self, t: float, weight: float, text: str, label: str = "", side: str = "") -> None:
@@ -148,9 +149,7 @@ class Playback(History):
             return
         how, level = "halted" if violation.halted else "over", violation.level
         if level >= INCURSION:
-            hours = e["t"] - next(t for t, reached in violation.steps if reached >= INCURSION)
-            text = f"The attack {at(violation.sector)} is {how} after {hours:.0f} hours."
-            self.note(e["t"], 8, text, "attack over")
+            self.note(e["t"], 8, _end_of_attack(violation), "attack over")
         else:
             what = capital(LEVELS[level])
             are = "are" if level == DEEP_STRIKES else "is"
@@ -162,7 +161,7 @@ class Playback(History):
         self.note(e["t"], GRAVE, self_defence(self.under_way["Russia", e["sector"]]), side="Ukraine")
 
     def _strike(self, e: Event, _: None) -> None:
-        self.strikes.append({"t": round(e["t"], 2), "target": e["target"]})
+        self.strikes.append({"t": rounded_hour(e["t"]), "target": e["target"]})
         text = f"A Russian strike puts {e['target']} out of action for {e['outage_hours']:.0f} hours."
         self.note(e["t"], 3, text, "", "Russia")
 
@@ -240,6 +239,18 @@ class Playback(History):
         self.note(e["t"], ENDING, " ".join(filter(None, sentences)), label)
 
 
+def _end_of_attack(attack: Violation) -> str:
+    """Return the caption for the end of an attack. A major attack's hours, which can end a cease-fire, stand alone."""
+    began, level = attack.steps[-1]
+    name = "major attack" if level == EXPANDED_ATTACK else "local incursion"
+    how = "halted" if attack.halted else "called off" if attack.called_off else "over"
+    text = f"The {name} {at(attack.sector)} is {how} after {counted(round(attack.end - began), 'hour')}."
+    incursion = next((t for t, reached in attack.steps[:-1] if reached == INCURSION), None)
+    if incursion is None:
+        return text
+    return f"{text} Before that, it was a local incursion for {counted(round(began - incursion), 'hour')}."
+
+
 def _result(call: Call) -> str:
     """Return a clause on the result of a call that names what the United States does, if others respond too."""
     status = call.statuses.get(UNITED_STATES, BLOCKED)
@@ -255,7 +266,7 @@ def _is_severe(case: CaseHistory) -> bool:
 
 def _hour(t: float) -> float | None:
     """Round an hour for JSON, and return None if it is infinite."""
-    return round(t, 2) if t < math.inf else None
+    return rounded_hour(t) if t < math.inf else None
 
 
 def breaches_of(history: History) -> Iterator[dict[str, Any]]:
@@ -275,7 +286,7 @@ def breaches_of(history: History) -> Iterator[dict[str, Any]]:
         covering = violation.case if violation else case
         yield {
             "sector": subject.sector,
-            "from": round(start, 2),
+            "from": rounded_hour(start),
             "to": _hour(max(ends)),
             "ceased": _hour(ends[0] or start),
             "rows": breach_rows(history, subject, start, max(ends)),
@@ -289,7 +300,7 @@ def breaches_of(history: History) -> Iterator[dict[str, Any]]:
 def merge_moments(notes: Iterable[Moment]) -> list[Moment]:
     """Return the captions in order of time. Simultaneous ones are joined, under the label of the most important."""
     ordered, merged = sorted(notes, key=lambda each: (each.t, each.weight == ENDING)), []
-    for _, simultaneous in groupby(ordered, key=lambda each: round(each.t, 2)):
+    for _, simultaneous in groupby(ordered, key=lambda each: rounded_hour(each.t)):
         group = list(simultaneous)
         first = max(group, key=lambda each: each.weight)
         text = " ".join(note.text for note in group)

@@ -18,10 +18,22 @@ from analysis.one_run.history import (
     History,
     Violation,
 )
+from ceasefire.game.news import whole_minutes
 from environment.narration.responses import STATUSES, UKRAINE, Call, Event, TierResponse
 
 SOURCES = {"ordered": "", "unauthorised": " without orders", "retaliation": " in retaliation"}
 MISTAKES = {FALSE_REPORT: "The report was false.", WRONG_PARTY: "In fact the other side fired."}
+
+
+def rounded_hour(hour: float) -> float:
+    """Round an hour to two decimals without leaving its minute, so that every screen shows it as the same time.
+
+    >>> rounded_hour(9.764), rounded_hour(9.766), rounded_hour(9.767)
+    (9.76, 9.76, 9.77)
+    """
+    minute = whole_minutes(hour)
+    first, next_first = (math.ceil(100 * each / 60) for each in (minute, minute + 1))
+    return min(max(round(hour, 2), first / 100), (next_first - 1) / 100)
 
 
 class Bar(NamedTuple):
@@ -60,12 +72,14 @@ class Row:
     def bar(self, start: float, end: float, in_effect: bool = True) -> None:
         """Add a bar between two hours, unless the period is empty."""
         if start < end:
-            self.bars.append(Bar(round(start, 2), round(end, 2) if end < math.inf else None, in_effect))
+            self.bars.append(
+                Bar(rounded_hour(start), rounded_hour(end) if end < math.inf else None, in_effect)
+            )
 
     def note(self, hour: float, text: str, details: Iterable[str] = (), is_call: bool = False) -> None:
         """Add a sentence in order of time, unless its hour is infinite because the event never happened."""
         if hour < math.inf:
-            self.notes.append(Note(round(hour, 2), text, list(details), is_call))
+            self.notes.append(Note(rounded_hour(hour), text, list(details), is_call))
             self.notes.sort(key=lambda note: note.hour)
 
 

@@ -18,7 +18,7 @@ from ceasefire.game.decision import Decision
 from ceasefire.game.hidden import FIXED
 from ceasefire.game.news import LEVELS, RECENT_HOURS, course_of, when
 from ceasefire.game.seats import OPTIONS
-from ceasefire.page.replay.rows import Row
+from ceasefire.page.replay.rows import Row, rounded_hour
 from environment.data import tables
 from environment.engine.compiled_scenario import SIDES
 from environment.state import ATTACK
@@ -143,8 +143,8 @@ def _known_timeline(decision: Decision, earlier: Sequence[Decision]) -> dict[str
         row.note(event["hours"], event["text"], is_call=is_call)
     return {
         "title": f"Hours since the {'breach' if age else 'first event shown'}",
-        "from": round(start if age else events[0]["hours"], 2),
-        "now": round(now, 2),
+        "from": rounded_hour(start if age else events[0]["hours"]),
+        "now": rounded_hour(now),
         "rows": [vars(row) for row in rows.values() if row.notes],
     }
 
