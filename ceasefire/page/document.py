@@ -84,8 +84,8 @@ def single_file(data: Mapping[str, Any], documents: bool = False, url: str = "")
 
 
 @cache
-def exercise_page(files: bool = False, home: bool = True) -> str:
-    """Return the exercise's HTML. With `files` it embeds every stored play; with `home` it links to the main page."""
+def exercise_page(files: bool = False) -> str:
+    """Return the exercise's HTML. With `files` it embeds every stored play."""
     from ceasefire.game.exercise import (  # the main page is shown before the model is loaded
         precomputed,
         screens,
@@ -93,7 +93,6 @@ def exercise_page(files: bool = False, home: bool = True) -> str:
 
     return TEMPLATES.get_template("exercise.html.j2").render(
         files=files,
-        home=home,
         opening=screens.opening(),
         stakes=precomputed.stakes(),
         class_seeds=precomputed.class_seeds(),
@@ -158,6 +157,8 @@ def _render(
         coalition=sum(state.group == "coalition" for state in tables.states()),
         dashboard=dashboard,
         has_folders=has_folders,
+        # An exported exercise may be sent alone, so it links back only if its address says that there is a main page.
+        exercise="exercise.html?from=index" if values["files"] else "exercise.html",
         versions=sorted(versions, key=lambda each: (each["monitors"], each["plan"])),
         verdict=verdict(versions),
         tiers=frameworks.load(PLAN).tiers,

@@ -26,12 +26,15 @@ from ceasefire.page.request import CeasefireRequest
 from environment.frameworks.names import PLAN
 from environment.support.formatting import format_points
 from experiments.designs.study import DEFAULT_SEED, override
+from experiments.running.in_memory import RecentShards
 from experiments.settings.scenario import listed_frameworks
 from experiments.sweep import COMPARE_RUNS
 from experiments.uncertainty.parameter_sets import COLUMN
 
 RUNS = COMPARE_RUNS
 """Runs per arm behind every estimate, as in ``ceasefire compare``."""
+SHARDS = RecentShards()
+"""The runs of recent questions and plans. All visitors share them, and the server runs their requests one at a time."""
 ARMS = {"plan": OWN, "acts": UKRAINE_ALONE, "monitors": MONITORING_ONLY}
 """The arms of the table of estimates, by their keys in the JSON data."""
 GAINS = {"added": UKRAINE_ALONE, "gained": MONITORING_ONLY}

@@ -46,7 +46,7 @@ def answered(question):
 def few_runs(monkeypatch):
     """Answer with 24 runs, simulated in steps that split the blocks of a parameter set."""
     monkeypatch.setattr(ask_more, "RUNS", 24)
-    monkeypatch.setattr(ask_more, "_SHARDS", in_memory.RecentShards())
+    monkeypatch.setattr(ask_more, "SHARDS", in_memory.RecentShards())
     monkeypatch.setattr(in_memory, "STEP_RUNS", 10)
     monkeypatch.setattr(in_memory, "STEP_RUNS_WITH_RANGES", 10)
     yield
@@ -150,6 +150,17 @@ def test_only_a_clear_change_is_called_a_rise():
         "Survival changes by less than one percentage point (74% in both cases)."
     )
     assert not wording(default, default)["change"]
+
+
+def test_every_level_in_the_sentence_on_a_change_is_rounded_like_its_picture():
+    default = wording(STORED["plan"], STORED["plan"])
+    for numbers in STORED.values():
+        shown = wording(numbers, STORED["plan"])
+        survival, *_, war = shown["change"].splitlines() or ["", ""]
+        for sentence, name in ((survival, "plan"), (war, "war")):
+            if sentence and " from " not in sentence:  # a clear change may need more decimals
+                levels = {each[name].split()[0] for each in (default, shown)}
+                assert set(re.findall(r"<?[\d.]+%", sentence)) == levels, sentence
 
 
 @pytest.mark.parametrize(

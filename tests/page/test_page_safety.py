@@ -265,12 +265,9 @@ def test_api_requests_with_file_paths_or_bad_values_are_rejected(served: Served,
         answer = question(served, "run", data)
         assert answer.status == 400 and json.loads(answer.text)["error"], data
     assert question(served, "stored", {"folder": "../.."}).status == 400
-    for data, limit in [
-        ({"text": "x" * REQUEST}, "0.25 MB"),
-        ({"a": json.loads("[" * 900 + "]" * 900)}, "50 levels"),
-    ]:
-        answer = question(served, "run", data)
-        assert answer.status == 413 and limit in json.loads(answer.text)["error"]
+    assert question(served, "run", {"text": "x" * REQUEST}).status == 413
+    nested = question(served, "run", {"a": json.loads("[" * 900 + "]" * 900)})
+    assert nested.status == 400 and "50 levels" in json.loads(nested.text)["error"]
     assert "50 levels" in question(served, "check", {"text": "a = " + "[" * 100_000}).text
     assert question(served, "nothing").status == 404
 
@@ -339,6 +336,18 @@ def test_the_queue_estimates_waiting_times() -> None:
     untimed, timed, _ = done(three())
     assert untimed[2] == {"ahead": 2, "seconds": 3 * SECONDS - 1}
     assert timed == [{}, {"ahead": 0, "seconds": 2}, {"ahead": 1, "seconds": 5}]
+
+
+def test_the_queue_promises_no_time_once_a_request_is_overdue() -> None:
+    clock = Clock()
+    line = Line(clock)
+
+    async def overdue() -> dict[str, int]:
+        async with line.turn("a", "answer"):
+            clock.now += SECONDS + 1
+            return line.wait("a")
+
+    assert done(overdue()) == {"ahead": 0}
 
 
 def test_a_port_in_use_is_named() -> None:

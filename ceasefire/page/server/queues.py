@@ -129,12 +129,15 @@ class Line:
             self._waiting.remove((visitor, name))
 
     def wait(self, visitor: str) -> dict[str, int]:
-        """Return the number of requests ``ahead`` of a visitor's and the expected ``seconds``; empty if not queued."""
+        """Return the number of requests ``ahead`` of a visitor's and the expected ``seconds``; empty if not queued.
+
+        There are no ``seconds`` once the running request has taken longer than expected.
+        """
         ahead = next((k for k, (who, _) in enumerate(self._waiting) if who == visitor), None)
         if ahead is None:
             return {}
         first, *rest = (max(self._took[name], default=SECONDS) for _, name in self._waiting[: ahead + 1])
-        return {
-            "ahead": ahead,
-            "seconds": math.ceil(max(1.0, first - (self.clock() - self._begun)) + sum(rest)),
-        }
+        remaining = first - (self.clock() - self._begun)
+        if remaining <= 0:
+            return {"ahead": ahead}
+        return {"ahead": ahead, "seconds": math.ceil(remaining + sum(rest))}

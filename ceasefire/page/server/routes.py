@@ -36,7 +36,7 @@ from ceasefire.page.server.queues import Line, RequestRefused, Visitors, while_c
 from ceasefire.page.theme import style_sheet
 from ceasefire.page.tools import folder_list
 from environment.errors import CeasefireError
-from environment.support.file_limits import REQUEST, BeyondLimit, check_size, parse_json
+from environment.support.file_limits import REQUEST, parse_json
 from experiments.running.warmup import compile_in_background, is_compiled, warm
 
 COOKIE = re.compile(r"[0-9a-f-]{36}")
@@ -104,7 +104,7 @@ def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[
         next_replication,
     )
     from ceasefire.page.tools import analysts, folders, negotiation, seat
-    from ceasefire.page.tools.design_comparison import compare_design
+    from ceasefire.page.tools.design_comparison import next_piece
 
     parts = Parts(progress)
     return {
@@ -122,11 +122,12 @@ def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[
         "folder-list": Endpoint(
             lambda data: [(name, date.isoformat()) for name, date in folder_list.dated_folders(root).items()]
         ),
+        "folder-state": Endpoint(lambda data: folders.folder_state(root, data)),
         "stored-question": Endpoint(lambda data: folders.stored_question(root, data), slow=True),
         "stored": Endpoint(lambda data: folders.stored_answer(root, data), slow=True),
         "stored-run": Endpoint(lambda data: folders.stored_run(root, data), slow=True),
         "ask": Endpoint(ask_more.ask, slow=True),
-        "design": Endpoint(compare_design, slow=True),
+        "design": Endpoint(next_piece, slow=True),
         "talks": Endpoint(lambda data: negotiation.talks(data, progress), slow=True),
     }
 
@@ -179,8 +180,7 @@ def application(results: Path, rules: AccessRules) -> Starlette:
         except RequestRefused as refusal:
             return JSONResponse({"error": str(refusal)}, refusal.status)
         except CeasefireError as fault:
-            status = 413 if isinstance(fault, BeyondLimit) else 400
-            return JSONResponse({"error": str(fault)}, status)
+            return JSONResponse({"error": str(fault)}, 400)
         except (TypeError, ValueError, KeyError, AttributeError, OverflowError):
             logging.getLogger(__name__).debug("malformed request", exc_info=True)
             return JSONResponse({"error": "The request is malformed."}, 400)
@@ -216,7 +216,7 @@ def application(results: Path, rules: AccessRules) -> Starlette:
 
     return Starlette(
         routes=[
-            Route("/api/{name}", api, methods=["POST"]),
+            Route("/api/{name}", api, methods=["POST"], max_body_size=REQUEST),
             Route("/", index),
             Route("/index.html", index),
             Route("/ceasefire.html", _download),
@@ -257,7 +257,7 @@ def _download(request: Request) -> Response:
 
 
 def _download_exercise(request: Request) -> Response:
-    return HTMLResponse(exercise_page(files=True, home=False), headers={"content-disposition": "attachment"})
+    return HTMLResponse(exercise_page(files=True), headers={"content-disposition": "attachment"})
 
 
 def _findings(request: Request) -> Response:
@@ -265,11 +265,7 @@ def _findings(request: Request) -> Response:
 
 
 async def _body(request: Request) -> dict[str, Any]:
-    body = bytearray()
-    async for piece in request.stream():
-        body += piece
-        check_size(len(body), REQUEST, "the request")
-    data = parse_json(bytes(body) or b"{}", "the request")
+    data = parse_json(await request.body() or b"{}", "the request")
     if not isinstance(data, dict):
         raise RequestRefused(400, "The request is malformed.")
     return data

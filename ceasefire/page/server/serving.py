@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import errno
 import html
+import os
 import re
 import socket
 import sys
@@ -14,6 +16,8 @@ import webbrowser
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
+
+from starlette.responses import JSONResponse
 
 from ceasefire.page.server.gate import AccessRules, is_loopback, url_host
 from environment.errors import BadInput, CeasefireError
@@ -27,6 +31,10 @@ EVERYWHERE = {"": "127.0.0.1", "0.0.0.0": "127.0.0.1", "::": "::1"}
 """The hosts that stand for all of a machine's addresses, each with the address that reaches it from this machine."""
 BROWSER_SECONDS = 120
 """How long the private file waits for a browser."""
+STOPPED = (
+    "The server has stopped. Start `ceasefire app` again, open the address that it prints, "
+    "and come back to this tab."
+)
 
 
 class CannotListen(CeasefireError):
@@ -118,6 +126,45 @@ def _own_name(host: str) -> str:
     return name
 
 
+class Stoppable:
+    """ASGI middleware that answers its pending HTTP requests with a refusal when the server stops.
+
+    Left to itself, uvicorn cancels them, prints a traceback for each, and reports an internal error to the browser.
+    """
+
+    def __init__(self, app: Any) -> None:
+        self.app, self.has_ended_requests = app, False
+        self._unanswered: set[asyncio.Timeout] = set()
+
+    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
+        """Pass a request to the application, and give up waiting for its response on `stop`."""
+        if scope["type"] != "http":
+            await self.app(scope, receive, send)
+            return
+        deadline = asyncio.timeout(None)
+
+        async def answer(message: Any) -> None:
+            self._unanswered.discard(deadline)
+            await send(message)
+
+        try:
+            async with deadline:
+                self._unanswered.add(deadline)
+                await self.app(scope, receive, answer)
+        except TimeoutError:
+            if not deadline.expired():
+                raise
+            await JSONResponse({"error": STOPPED}, 503)(scope, receive, send)
+        finally:
+            self._unanswered.discard(deadline)
+
+    def stop(self) -> None:
+        """End every request whose response has not begun."""
+        self.has_ended_requests = bool(self._unanswered)
+        while self._unanswered:
+            self._unanswered.pop().reschedule(0)
+
+
 def serve(app: Any, listener: socket.socket, host: str, rules: AccessRules, show: bool, **more: Any) -> None:
     """Run an ASGI application with uvicorn until interrupted.
 
@@ -151,6 +198,8 @@ def serve(app: Any, listener: socket.socket, host: str, rules: AccessRules, show
         "log_level": "error",
     }
 
+    stoppable, signals = Stoppable(app), list[int]()
+
     class Server(uvicorn.Server):  # type: ignore[misc]
         async def startup(self, sockets: Any = None) -> None:
             await super().startup(sockets=sockets)
@@ -159,7 +208,22 @@ def serve(app: Any, listener: socket.socket, host: str, rules: AccessRules, show
                 if show:
                     open_browser(address, rules)
 
-    Server(uvicorn.Config(app, **(settings | more))).run(sockets=[listener])
+        async def shutdown(self, sockets: Any = None) -> None:
+            stoppable.stop()
+            await super().shutdown(sockets=sockets)
+
+        def handle_exit(self, sig: int, frame: Any) -> None:
+            signals.append(sig)
+            if not self.should_exit:  # a second Ctrl-C would cut the shutdown short, with a traceback
+                super().handle_exit(sig, frame)
+
+    try:
+        Server(uvicorn.Config(stoppable, **(settings | more))).run(sockets=[listener])
+    finally:
+        if signals and stoppable.has_ended_requests:
+            # Python would wait for the threads of their simulations, which store nothing.
+            print("ceasefire: interrupted. The web app has stopped", file=sys.stderr, flush=True)
+            os._exit(128 + signals[0])
 
 
 def print_address(host: str, port: int, rules: AccessRules) -> str:

@@ -3,15 +3,19 @@
 import { failure, files, make, save, table } from "./dom.js";
 import { png } from "./download.js";
 
-/** `memo()` fetches the Word file in Base64. */
-function downloads({ chart, numbers, csv, code }, memo) {
+/** `memo()` fetches the Word file in Base64, or nothing if the answer is outdated. For the other files, `isCurrent()` tells. */
+function downloads({ chart, numbers, csv, code }, memo, isCurrent) {
   const said = make("span", { role: "status" });
+  async function download(name, content) {
+    if (await isCurrent()) save(name, content);
+  }
   const button = (textContent, onclick, className = "") => make("button", { textContent, onclick, className });
   async function saveMemo({ target }) {
     target.textContent = "Writing the memo …";
     said.replaceChildren();
     try {
-      save("ceasefire-memo.docx", Uint8Array.from(atob(await memo()), (letter) => letter.charCodeAt(0)));
+      const file = await memo();
+      if (file) save("ceasefire-memo.docx", Uint8Array.from(atob(file), (letter) => letter.charCodeAt(0)));
     } catch (error) {
       said.replaceChildren(failure(error, () => target.click(), "The memo could not be written. "));
     }
@@ -19,11 +23,11 @@ function downloads({ chart, numbers, csv, code }, memo) {
   }
   return make("p", { className: "row" }, make("span", {}, "Download:"),
     files || !chart ? "" : button("Memo (Word)", saveMemo, "main memo"),
-    button("This answer (CSV)", () => save("answer.csv", numbers)),
-    button("Tidy data (CSV)", () => save("ceasefire-table.csv", csv)),
-    chart ? button("Chart (PNG)", async () => save("ceasefire-chart.png", await png(chart))) : "",
-    chart ? button("Chart (SVG)", () => save("ceasefire-chart.svg", chart)) : "",
-    button("Python code", () => save("ceasefire_question.py", code)),
+    button("This answer (CSV)", () => download("answer.csv", numbers)),
+    button("Tidy data (CSV)", () => download("ceasefire-table.csv", csv)),
+    chart ? button("Chart (PNG)", async () => download("ceasefire-chart.png", await png(chart))) : "",
+    chart ? button("Chart (SVG)", () => download("ceasefire-chart.svg", chart)) : "",
+    button("Python code", () => download("ceasefire_question.py", code)),
     said);
 }
 
@@ -46,12 +50,12 @@ export function exhibitView({ question, above, tables, below }) {
 }
 
 /** Return the elements of an answer. A provisional one has no `csv`, and so gets no downloads. */
-export function answerView(answer, memo) {
+export function answerView(answer, memo, isCurrent = () => true) {
   const { advice, untitled, title, csv } = answer;
   return [
     exhibitView(answer),
     ...advice.map(adviceView),
-    csv ? downloads(answer, memo) : "",
+    csv ? downloads(answer, memo, isCurrent) : "",
     untitled ? make("div", { className: "chart", tabIndex: 0 }, make("img", { src: `data:image/svg+xml,${encodeURIComponent(untitled)}`, alt: title })) : "",
   ];
 }

@@ -3,7 +3,7 @@
 import { CONTROLS, DEFAULTS, DOWNLOADED, PRESETS, SURVIVAL, assumptionsText, differing, isSpecial, precomputed, storedAnswer } from "./assumptions.js";
 import { $, all, files, link, make } from "./dom.js";
 import { downloads } from "./download.js";
-import { isStored, moving, nearest, notches, presetIn, questionOf } from "./question.js";
+import { isStored, moving, nearest, notches, presetIn, questionOf, returning } from "./question.js";
 
 const NOTHING_ADDED = { own: null, vary: null, quantity: SURVIVAL };
 
@@ -19,12 +19,13 @@ export function ask(view, { choose, watch }) {
   const isMoved = () => CONTROLS.some(({ name }) => name !== "response" && view[name] !== DEFAULTS[name]);
   const isWholePreset = () => view.q !== "plan" && !differing(view, { ...DEFAULTS, ...PRESETS[view.q].controls }).length;
   let restartedWith = null; // the preset that has just replaced other choices
+  const further = new Map(); // by control, the latest view in which it stood at its further notch
   function condition() {
     if (isSpecial(view) || isWholePreset()) return ` if ${PRESETS[view.q].words}`;
     return isMoved() ? " in your case" : "";
   }
 
-  /** Select each control's notch. A further notch, which has no value, appears if none describes the question. */
+  /** Select each control's notch. A further notch, which has no value, appears if none describes the question, and stays for the way back. */
   function showControls() {
     const shown = notches(questionOf(view), view.vary);
     const preset = presetIn(questionOf(view));
@@ -33,7 +34,9 @@ export function ask(view, { choose, watch }) {
       for (const input of inputs) input.checked = input.value === (shown[name] ?? "");
       const other = inputs.at(-1);
       const isPreset = preset && keys.some((key) => key in (precomputed(preset).asked.settings ?? {}));
-      other.parentElement.hidden = !other.checked;
+      if (other.checked) further.set(name, structuredClone(view));
+      other.parentElement.hidden = !further.has(name);
+      if (!other.checked) continue;
       if (keys.includes(view.vary?.setting)) other.nextSibling.textContent = "varied";
       else other.nextSibling.textContent = isPreset ? PRESETS[preset].notch : "see More";
     }
@@ -86,9 +89,12 @@ export function ask(view, { choose, watch }) {
     const dropsControl = differing(view, DEFAULTS).some(({ name }) => !(name in (PRESETS[q].controls ?? {})));
     const dropsChoices = dropsControl || view.own || view.vary || (isSpecial(view) && view.q !== q);
     restartedWith = dropsChoices && q !== "plan" ? q : null;
+    further.clear();
     choose({ ...DEFAULTS, ...PRESETS[q].controls, ...NOTHING_ADDED, q, quantity }, "push");
   }
-  $("#ask-controls").onchange = ({ target }) => choose(moving(view, target.name, target.value), "replace");
+  $("#ask-controls").onchange = ({ target: { name, value } }) => {
+    choose(value ? moving(view, name, value) : returning(view, name, further.get(name)), "replace");
+  };
   $("#reset").onclick = () => startFrom("plan", SURVIVAL);
   $("#nearest button").onclick = () => {
     choose({ ...nearest(questionOf(view)), ...NOTHING_ADDED }, "push");
@@ -97,5 +103,12 @@ export function ask(view, { choose, watch }) {
   for (const button of all("[data-q]")) button.onclick = () => startFrom(button.dataset.q, files ? SURVIVAL : view.quantity);
   for (const each of all("[data-default]")) each.textContent = precomputed("plan")[each.dataset.default];
   $("#ask-details").append(downloads("your-question", chart));
-  return { show };
+  return {
+    show,
+    /** Show a question that does not come from editing the previous one. */
+    open() {
+      further.clear();
+      show();
+    },
+  };
 }

@@ -7,10 +7,13 @@ export const TIERS = ["tier_1", "tier_2", "tier_3"];
 export const PLAN = { steps: TIERS.length, ...Object.fromEntries(Object.entries(form.plan).map(([key, leaf]) => [key, leaf.value])) };
 export const MEASURES = "measures.Russia";
 const HOURS = ["opens_hours", "deadline_hours"];
+const LONGEST_SUMMARY = 600; // characters, as in environment/frameworks/sourced.py
 
 export const field = (key) => key.replace(/^tier_\d\./, "");
 const canonical = (value) => JSON.stringify(Array.isArray(value) ? [...value].sort() : value);
 export const same = (a, b) => canonical(a) === canonical(b);
+/** Return the name of a key's field in the form. */
+export const fieldName = (key) => (key === field(key) ? "" : `Step ${TIERS.indexOf(key.split(".")[0]) + 1}: `) + form.names[field(key)];
 
 /** Return the plan with one value changed, and with other values moved as far as a valid framework requires. */
 export function changed(plan, key, value) {
@@ -61,9 +64,25 @@ function derived(plan) {
   return values;
 }
 
-/** Return the text of a framework file. Unchanged values keep the sources of the reported plan. */
+/** Return a sentence for each difference from the reported plan, in the words of the form. */
+function differences(plan) {
+  const label = (key, value) => form.choices[field(key)].find(([choice]) => same(choice, value))[1];
+  const words = (key, value) => (field(key) === MEASURES ? value.map((each) => label(key, each)).join(", ") : label(key, value));
+  return Object.keys(PLAN).filter((key) => !same(plan[key], PLAN[key]) && TIERS.indexOf(key.split(".")[0]) < plan.steps)
+    .map((key) => `${fieldName(key)}: “${words(key, plan[key])}” instead of “${words(key, PLAN[key])}”.`);
+}
+
+/** Return a framework's summary, which names its `changes` if they fit. */
+function summaryOf(changes) {
+  if (!changes.length) return "The reported plan, unchanged.";
+  const named = `The reported plan, as changed in the web app. ${changes.join(" ")}`;
+  return named.length <= LONGEST_SUMMARY ? named : "The reported plan, with the changes that are listed at the top of its file.";
+}
+
+/** Return the text of a framework file, which begins with its changes. Unchanged values keep the sources of the reported plan. */
 export function toml(plan) {
-  const { steps, ...values } = { name: "my-plan", title: "Your plan", summary: "A variant of the reported plan, designed in the web app.", ...plan, ...derived(plan) };
+  const changes = differences(plan);
+  const { steps, ...values } = { name: "my-plan", title: "Your plan", summary: summaryOf(changes), ...plan, ...derived(plan) };
   const tables = {};
   for (const [key, value] of Object.entries(values)) {
     const [, table = "", name] = /^(?:(\w+)\.)?(.*)$/.exec(key);
@@ -71,5 +90,5 @@ export function toml(plan) {
     const text = same(value, PLAN[key]) ? `{ ${Object.entries(form.plan[key]).filter(([, each]) => each !== "").map(([part, each]) => `${part} = ${JSON.stringify(each)}`).join(", ")} }` : JSON.stringify(value);
     tables[table] = `${tables[table] ?? (table && `[${table}]\n`)}${name} = ${text}\n`;
   }
-  return Object.values(tables).join("\n");
+  return changes.map((change) => `# ${change}\n`).join("") + Object.values(tables).join("\n");
 }

@@ -3,13 +3,12 @@
 import { toolSettings } from "./address.js";
 import { exhibitView } from "./answer.js";
 import { assumptions, plainFramework, plainSetting } from "./assumptions.js";
-import { MEASURES, PLAN, TIERS, changed, decode, encode, field, form, same, toml } from "./design.js";
-import { $, all, api, files, latest, make, save, shape, waiting } from "./dom.js";
+import { MEASURES, PLAN, TIERS, changed, decode, encode, field, fieldName, form, same, toml } from "./design.js";
+import { $, all, failure, files, hasAnswer, inPieces, keyOf, latest, make, save, shape } from "./dom.js";
 import { downloads } from "./download.js";
 
 const FILE = "my-plan.toml";
 const LAST_HOUR = form.choices.deadline_hours.at(-1)[0];
-const name = (key) => (key === field(key) ? "" : `Step ${TIERS.indexOf(key.split(".")[0]) + 1}: `) + form.names[field(key)];
 
 /** Draw one estimate of both plans as bars with 90% intervals. */
 function bars(title, plans, key, scale) {
@@ -38,13 +37,37 @@ function result(answer) {
 
 export function designer(view, { remember, watch }) {
   let plan = PLAN;
+  let comparing = null; // the request that is being simulated
   const updates = []; // each function brings one element up to date, so that keyboard focus is never lost
   function request() {
     const assumed = assumptions({ ...view, response: "plan" }, view.tool_model); // a design is always compared with the plan
     return { ...assumed, settings: { ...assumed.settings, ...toolSettings(view) }, text: toml(plan) };
   }
 
-  const isCompared = () => latest.design?.question === JSON.stringify(request());
+  const isCompared = () => hasAnswer("design", request());
+  const status = (message) => $("#design-status").replaceChildren(message);
+
+  /** Abandon any comparison, and show a `message`. */
+  function interrupt(message) {
+    comparing = null;
+    if (document.activeElement.matches("#design-stop")) $("#design-compare").focus({ preventScroll: true });
+    $("#design-stop").hidden = true;
+    status(message);
+  }
+
+  async function compare() {
+    const asked = comparing = request();
+    const isCurrent = () => comparing === asked;
+    $("#design-stop").hidden = false;
+    status("Simulating …");
+    try {
+      if (!await inPieces("design", asked, isCurrent, (done) => status(`Simulating: ${done}% done …`))) return;
+      interrupt("");
+      draw();
+    } catch (error) {
+      if (isCurrent()) interrupt(failure(error, compare));
+    }
+  }
 
   function use(next) {
     plan = next;
@@ -57,12 +80,12 @@ export function designer(view, { remember, watch }) {
     const next = changed(plan, key, value);
     const moved = Object.keys(plan).filter((other) => other !== key && !same(plan[other], next[other]));
     use(next);
-    if (moved.length) $("#design-status").textContent = `Also changed, to keep the plan consistent. ${moved.map(name).join(". ")}.`;
+    if (moved.length) status(`Also changed, to keep the plan consistent. ${moved.map(fieldName).join(". ")}.`);
   }
 
   function dropDown(key) {
     const choices = form.choices[field(key)];
-    const select = make("select", { ariaLabel: name(key), onchange: () => set(key, choices[select.selectedIndex][0]) }, ...choices.map(([, label]) => new Option(label)));
+    const select = make("select", { ariaLabel: fieldName(key), onchange: () => set(key, choices[select.selectedIndex][0]) }, ...choices.map(([, label]) => new Option(label)));
     updates.push(() => {
       select.selectedIndex = choices.findIndex(([value]) => same(value, plan[key]));
       select.classList.toggle("changed", !same(plan[key], PLAN[key]));
@@ -73,7 +96,7 @@ export function designer(view, { remember, watch }) {
 
   function checklist(key) {
     const [choices, summary] = [form.choices[MEASURES], make("summary")];
-    const list = make("details", { ariaLabel: name(key), onchange: () => set(key, all(":checked", list).map((box) => box.value)) }, summary,
+    const list = make("details", { ariaLabel: fieldName(key), onchange: () => set(key, all(":checked", list).map((box) => box.value)) }, summary,
       ...choices.map(([value, label]) => make("label", {}, make("input", { type: "checkbox", value }), ` ${label}`)));
     updates.push(() => {
       summary.textContent = choices.filter(([value]) => plan[key].includes(value)).map(([, label]) => label).join(", ");
@@ -109,15 +132,16 @@ export function designer(view, { remember, watch }) {
     for (const update of updates) update();
     const { framework, settings } = request();
     $("#design-command").textContent = ["ceasefire compare", FILE, plainFramework(framework), ...Object.entries(settings).map((pair) => `--set ${plainSetting(pair).join("=")}`)].join(" ");
-    $("#design-result").replaceChildren(...(isCompared() ? result(latest.design.answer) : []));
-    const status = latest.design && !isCompared() && !files ? "Your plan or your assumptions have changed. Compare again to see the effect." : "";
-    $("#design-status").textContent = status;
-    return status;
+    $("#design-result").replaceChildren(...(isCompared() ? result(latest.design.answer.answer) : []));
+    if (comparing && keyOf(comparing) === keyOf(request())) return;
+    const isOutdated = (latest.design || comparing) && !isCompared() && !files;
+    interrupt(isOutdated ? "Your plan or your assumptions have changed. Compare again to see the effect." : "");
   }
 
   $("#design-general").append(...form.general.flatMap((text) => sentence(text)));
   $("#design-steps").append(...TIERS.map(step));
-  Object.assign($("#design-compare"), { hidden: files, onclick: () => waiting($("#design-status"), async (signal) => { await api("design", request(), signal); return draw(); }) });
+  Object.assign($("#design-compare"), { hidden: files, onclick: compare });
+  $("#design-stop").onclick = () => interrupt("Stopped.");
   Object.assign($("#design-watch"), { hidden: files, onclick: () => watch({ ...request(), replication: view.replication }) });
   $("#design-save").onclick = () => save(FILE, toml(plan));
   $("#design-reset").onclick = () => use(PLAN);

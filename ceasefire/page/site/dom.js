@@ -58,10 +58,13 @@ export function optional(use) {
 /** Whether this is a static export, which has no server to simulate. */
 export const files = "files" in document.documentElement.dataset;
 
+const NO_SERVER = "The server does not answer. If it has stopped, start `ceasefire app` again, open the address that it prints, and come back to this tab.";
+const TOO_LARGE = "The server accepts at most 0.25 MB at once. Shorten your text.";
 /** Return the server's response. If there is none, or it reports an error, throw one that a visitor can read. */
 export async function fetched(address, options) {
-  const response = await fetch(address, options).catch(() => { throw new Error("The server does not answer. Check that it is still running."); });
+  const response = await fetch(address, options).catch(() => { throw new Error(NO_SERVER); });
   if (response.ok) return response;
+  if (response.status === 413) throw new Refusal(TOO_LARGE);
   const { error = `The server reports an error (${response.status} ${response.statusText}).` } = await response.json().catch(() => ({}));
   throw response.status === 400 ? new Refusal(error) : new Error(error);
 }
@@ -75,26 +78,50 @@ export const knownSettings = once(() => json("data/settings.json"));
 export const sent = embedded("sent");
 /** The latest request and response of the endpoints that a downloaded page needs. */
 export const latest = { run: null, why: null, ask: null, design: null, talks: null, ...sent?.answers };
+const sortedKeys = (_, value) => (value?.constructor === Object ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value);
+/** Return a text that is the same for equal requests, in whatever order their settings were made. */
+export const keyOf = (request) => JSON.stringify(request ?? {}, sortedKeys);
+/** Return whether `latest` has an endpoint's answer to a request. */
+export const hasAnswer = (name, request) => latest[name]?.question === keyOf(request);
 const post = async (name, data = {}, signal = null) => (await fetched(`api/${name}`, { method: "POST", body: JSON.stringify(data), signal })).json();
 
-const prepared = once(async () => {
+async function untilLoaded() {
   for (;;) {
     const { ready: done, done: count, of } = await post("status").finally(() => $("#busy").replaceChildren());
     if (done) return;
     $("#busy").textContent = `Loading the model (the first start also compiles it)${of ? `: ${count} of ${of} functions` : ""} …`;
     await new Promise((resolve) => { setTimeout(resolve, 700); });
   }
-});
+}
+let prepared = once(untilLoaded);
 
 /** Call an endpoint of the server, after waiting until the model is loaded. If `signal` aborts, the server drops the request. */
 export async function api(name, data, signal) {
-  if (latest[name]?.question === JSON.stringify(data ?? {})) return latest[name].answer;
+  if (hasAnswer(name, data)) return latest[name].answer;
   if (files) throw new Refusal("This copy of the web app cannot simulate. Run `ceasefire app` on your own computer.");
   await prepared();
-  const answer = await post(name, data, signal);
-  const isComplete = name !== "ask" || answer.answer?.csv; // "ask" also returns progress and provisional answers
-  if (name in latest && isComplete) latest[name] = { question: JSON.stringify(data), answer };
+  const answer = await post(name, data, signal).catch((error) => {
+    if (!(error instanceof Refusal)) prepared = once(untilLoaded); // a server that is started again loads the model again
+    throw error;
+  });
+  const isFinal = name in latest && !("done" in answer || data.provisional || data.memo);
+  if (isFinal) latest[name] = { question: keyOf(data), answer };
   return answer;
+}
+
+let piece = Promise.resolve();
+/**
+ * Repeat a request to an endpoint that simulates about a second at a time, and return its answer. `progress` receives
+ * the percentage that is done. Return nothing as soon as the request is no longer current.
+ */
+export async function inPieces(name, request, isCurrent, progress = () => {}) {
+  while (isCurrent()) {
+    piece = piece.catch(() => {}).then(() => isCurrent() && api(name, request)); // the server limits each visitor's pending requests
+    const { answer, done, of } = await piece;
+    if (isCurrent() && answer) return answer;
+    if (isCurrent()) progress(Math.floor(100 * done / of));
+  }
+  return undefined;
 }
 
 const newest = new WeakMap(); // the controller of the latest work that each element reports on
@@ -115,7 +142,10 @@ export async function waiting(said, work, word = "Simulating", retry = () => wai
       if (done < step) earlierSteps += step; // each request counts from 1
       step = done;
       said.textContent = `${word}: step ${earlierSteps + step} …`;
-    } else if (seconds) said.textContent = `${word}: about ${seconds} s${ahead ? `, with ${ahead} request${ahead > 1 ? "s" : ""} ahead of yours` : ""} …`;
+    } else if (ahead !== undefined) {
+      const queue = ahead ? `, with ${ahead} request${ahead > 1 ? "s" : ""} ahead of yours` : "";
+      said.textContent = `${word}: ${seconds ? `about ${seconds} s` : "this takes longer than expected"}${queue} …`;
+    }
     setTimeout(follow, 1000);
   };
   setTimeout(follow, 300);

@@ -1,17 +1,44 @@
 // Start the exercise's page, and show the view that the URL fragment names: a play, or one of the teacher's pages.
 
-import { $, all, optional, waiting } from "./dom.js";
+import { $, all, optional, sent, waiting } from "./dom.js";
 import { showCards, showKey, showResults } from "./exercise_class.js";
 import { STAKES, load, newGame, opening, read, write } from "./exercise_play.js";
 import { ACTS, failure, versionNote } from "./exercise_screens.js";
+import { guardPresses } from "./presses.js";
 import { theme } from "./theme.js";
 
 const TEACHING = ["class", "cards", "key", "results"];
+/** By view, the fields that its address holds. Every page for teachers holds the class, so that it outlasts a reload on any. */
+const FIELDS = { start: all("#seed, #table"), ...Object.fromEntries(TEACHING.map((view) => [view, all("#class-form select")])) };
+const USUAL = new Map(Object.values(FIELDS).flat().map((field) => [field, field.options ? ($("[selected]", field) ?? field.options[0]).value : field.defaultValue]));
 const root = document.documentElement;
 const reveal = (view) => { for (const each of all("[data-view]")) each.hidden = each.dataset.view !== view; };
 let turn = 0;
 
 const urlOf = (address) => `${location.href.split("#")[0]}#${address}`;
+
+const viewOf = (address) => ["start", "background", ...TEACHING].find((name) => new URLSearchParams(address).has(name)) ?? (address ? "play" : "start");
+const currentAddress = () => location.hash.slice(1) || (sent?.address ?? "");
+
+/** Fill a view's fields from an address, and return a sentence on any value that they do not offer. */
+function fillFields(view, given) {
+  const unknown = [];
+  for (const field of (FIELDS[view] ?? []).filter(({ id }) => given.has(id))) {
+    const value = given.get(field.id);
+    if (field.options && ![...field.options].some((option) => option.value === value)) unknown.push(field.id);
+    else field.value = value;
+    field.closest("details")?.setAttribute("open", "");
+  }
+  return unknown.length ? `This link had unknown values, which were replaced: ${unknown.join(", ")}.` : "";
+}
+
+/** Write a view's fields into the address, unless one of them is invalid. */
+function rememberFields(view) {
+  if (!FIELDS[view]?.every((field) => field.validity.valid)) return;
+  const values = FIELDS[view].filter((field) => field.value !== USUAL.get(field)).map(({ id, value }) => [id, value]);
+  const first = view === "results" && $("#links").value ? new URLSearchParams({ results: $("#links").value }) : view;
+  if (values.length || location.hash) optional(() => history.replaceState(null, "", urlOf([first, String(new URLSearchParams(values))].filter(Boolean).join("&"))));
+}
 
 function visit(address) {
   optional(() => history.pushState(null, "", urlOf(address)));
@@ -43,17 +70,20 @@ function begin() {
 
 async function show(address) {
   const [own, given] = [++turn, new URLSearchParams(address)];
-  const view = ["start", "background", ...TEACHING].find((name) => given.has(name)) ?? (address ? "play" : "start");
+  const view = viewOf(address);
   let [act, elements] = [-1, []];
   delete root.dataset.ready;
   $("#screen").inert = true;
   if (own === 1 && view === "play") reveal("loading");
   if (given.get("results")) $("#links").value = given.get("results");
+  const notice = fillFields(view, given);
+  rememberFields(view);
   await waiting($("#status"), async () => {
     if (view === "play") [act, elements] = await screen(address);
     if (view === "cards") await showCards();
     if (view === "key") await showKey();
     if (view === "results") await showResults($("#links").value);
+    return notice;
   }, "Simulating", () => show(address));
   if (own !== turn) return;
   $("#screen").replaceChildren(...elements);
@@ -71,17 +101,19 @@ async function show(address) {
 }
 
 root.dataset.live = "";
+guardPresses();
 theme();
+if (new URLSearchParams(location.search).has("from")) $("#home").hidden = false;
 $("#begin").onclick = begin;
 for (const each of all("#stakes input")) each.onkeydown = (event) => { if (event.key === "Enter" && !event.isComposing) begin(); };
 $("#class-form").onchange = () => waiting($("#status"), showCards);
+for (const each of all("#stakes, #class-form, #links")) each.oninput = () => rememberFields(each.closest("[data-view]").dataset.view);
 $("#plot").onclick = () => visit(String(new URLSearchParams({ results: $("#links").value })));
 for (const each of all("[data-print]")) each.onclick = () => print();
 addEventListener("click", (event) => {
   const target = event.target.closest('a[href^="#"]');
   if (target && !(event.ctrlKey || event.metaKey)) { event.preventDefault(); visit(target.hash.slice(1)); }
-  if (event.detail > 1 && event.target.closest("#screen button")) event.stopPropagation(); // a double click would also decide the next screen
-}, true);
+});
 addEventListener("beforeprint", () => { for (const each of all("#screen details")) each.open = true; });
-addEventListener("popstate", () => show(location.hash.slice(1)));
-await show(location.hash.slice(1));
+addEventListener("popstate", () => show(currentAddress()));
+await show(currentAddress());

@@ -1,13 +1,11 @@
 // The teacher's pages: role cards, the answer key, and the results of pasted links.
 
-import { $, files, make } from "./dom.js";
+import { $, make } from "./dom.js";
 import { POINTS, box, comparison, gainsChart, list, note, scatter, stacked, text } from "./exercise_charts.js";
 import { LONGEST_TEXT, findLinks } from "./exercise_links.js";
-import { FIRM_SEED, MODEL, STAKES, VERSION, capital, ceasefireOf, linkTo, load, part, read, tableNumber, termsOf } from "./exercise_play.js";
+import { FIRM_SEED, MODEL, STAKES, VERSION, capital, ceasefireOf, isLocal, linkTo, load, part, read, tableNumber, termsOf } from "./exercise_play.js";
 
 const MOST_LINKS = 60;
-/** Whether students cannot simply open this address: it is local, or a server's, which needs its token. */
-const isLocal = !files || !location.protocol.startsWith("http") || /^(localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname);
 
 function roleCard(card, { rules, heads, note: caveat }, play) {
   const where = isLocal ? `Under “Choose the hidden stakes”, enter seed ${play.seed} and table ${play.table}.` : `Your table plays at ${linkTo(play)}`;

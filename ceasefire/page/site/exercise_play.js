@@ -1,6 +1,7 @@
 // A play of the exercise: its address, and the content that it reaches (see ceasefire/game/exercise/parts.py).
 
-import { api, embedded, files } from "./dom.js";
+import { api, embedded, fetched, files, sent } from "./dom.js";
+import { isOnThisMachine, savePage } from "./sending.js";
 
 const { opening, stakes: seeds, firmSeed, released, lone, model, packed } = embedded("exercise");
 const bytes = new Blob([Uint8Array.from(atob(packed ?? ""), (letter) => letter.charCodeAt(0))]);
@@ -37,6 +38,8 @@ export function write(play) {
   return String(new URLSearchParams({ ...always, ...Object.fromEntries(changed) }));
 }
 export const linkTo = (play) => `${location.href.split("#")[0]}#${write(play)}`;
+/** Whether others cannot simply open this page's links: it is on this machine, or on a server, which needs its token. */
+export const isLocal = !files || isOnThisMachine;
 
 /** Return the play of a URL fragment, or throw an error that says what is wrong with it. */
 export function read(address) {
@@ -63,11 +66,21 @@ async function storedPart(path) {
   return unpacked(parts[path]);
 }
 
-const fetched = new Map();
+const loaded = new Map(Object.entries(sent?.parts ?? {}));
 export async function part(path, version = MODEL) {
   const [key, request] = [`${version}/${path}`, { path, model_version: Number(version) }];
-  if (!fetched.has(key)) fetched.set(key, files ? await storedPart(path) : await api("exercise", request) ?? await api("exercise-estimates", request));
-  return fetched.get(key);
+  if (!loaded.has(key)) loaded.set(key, files ? await storedPart(path) : await api("exercise", request) ?? await api("exercise-estimates", request));
+  return loaded.get(key);
+}
+
+document.getElementById("sent")?.remove();
+/** The HTML of a self-contained page, before anything is drawn into it. */
+const ownPage = files && `<!doctype html>\n${document.documentElement.outerHTML}`;
+
+/** Download the exercise as one file that opens at a play, with the parts that it has needed. */
+export async function savePlay(name, play) {
+  const page = ownPage || await (await fetched("ceasefire-exercise.html")).text();
+  savePage(name, page, { address: write(play), parts: Object.fromEntries(loaded) });
 }
 
 /** Return a part under a play's own rules and model. */
@@ -97,6 +110,7 @@ export const isPrecomputed = (play) => play.v === VERSION && hasStoredModel(play
 
 /** Throw an error that says how to open a play, if this page cannot. */
 function checkPlayable(play) {
+  if (write(play) === sent?.address) return; // a downloaded game brings its parts
   const other = play.model === MODEL ? "It was played with another version of the exercise’s rules."
     : `It was played with another version of the model (${play.model}); this page has version ${MODEL}.`;
   if (Number(play.model) > model || Number(play.v) > Number(VERSION)) throw new Error(`${other} Open it with a later release of Ceasefire.`);

@@ -1,9 +1,9 @@
 // The screens of a play. Each returns elements, given the result of `load`, a function that goes to another play,
 // and one that keeps the marked options in the address, where Back and a reload find them.
 
-import { $, link, make } from "./dom.js";
+import { $, link, make, prose, waiting } from "./dom.js";
 import { POINTS, box, comparison, gainsChart, gauge, hundredDots, list, note, text, timeline } from "./exercise_charts.js";
-import { CEASEFIRES, FIRM_SEED, MODEL, STAKES, capital, ceasefireOf, hasStoredModel, isPrecomputed, linkTo, newGame, opening, partOf, termsOf } from "./exercise_play.js";
+import { CEASEFIRES, FIRM_SEED, MODEL, STAKES, capital, ceasefireOf, hasStoredModel, isLocal, isPrecomputed, linkTo, newGame, opening, partOf, savePlay, termsOf } from "./exercise_play.js";
 
 const COLOURS = { Russia: "ru", Ukraine: "ua", Europe: "pa" };
 export const heading = (step, title) => box("", text(step, "step"), make("h1", { tabIndex: -1 }, title));
@@ -12,6 +12,7 @@ const row = (...inside) => make("p", { className: "row actions" }, ...inside);
 const side = (name, title, ...inside) => box(`side ${COLOURS[name]}`, make("h2", {}, title), ...inside);
 const verdicts = (reply) => box("sides", ...reply.sides.map((each) => side(each.side, each.title, text(each.text))));
 const PRECOMPUTED = "The estimates are precomputed.";
+const GAME_FILE = "ceasefire-game.html";
 const source = (play) => (isPrecomputed(play) ? PRECOMPUTED : "");
 
 /** Return a group of radio buttons, whose values are the positions of its options. */
@@ -123,7 +124,13 @@ function sharing(play) {
       said.textContent = "Copy the selected link.";
     }
   }
-  return box("row handover unprinted", make("label", {}, "This game’s link, to keep or to send to your teacher", field), button("Copy", copy), button("Print", () => print()), said);
+  const download = () => waiting(said, async () => {
+    await savePlay(GAME_FILE, play);
+    return `The file ${GAME_FILE} opens at this debrief, without a server.`;
+  }, "Making the file");
+  const label = isLocal ? "This game’s link. Your teacher can paste it into Class results, but cannot open it." : "This game’s link, to keep or to send to your teacher";
+  return box("row handover unprinted", make("label", {}, label, field), button("Copy", copy), button("Print", () => print()),
+    isLocal ? button("Download this game to send it", download) : "", said);
 }
 
 function again(play, go) {
@@ -162,7 +169,7 @@ async function debrief(game, go) {
 export const versionNote = ({ model }) => (model === MODEL ? "" : note(opening.earlier_model.replace("{model}", model)));
 
 export function failure(error, retry) {
-  return [heading("", "This game cannot be shown"), text(error.message, "error"), row(make("a", { href: "#start" }, "Start a new game"), link("Try again", retry))];
+  return [heading("", "This game cannot be shown"), make("p", { className: "error" }, ...prose(error.message)), row(make("a", { href: "#start" }, "Start a new game"), link("Try again", retry))];
 }
 
 /** The screens of each act, by the names that an address uses. An old link may name the former screen `guess`. */

@@ -11,6 +11,8 @@ import { folders } from "./folders.js";
 import { more } from "./more.js";
 import { negotiation } from "./negotiation.js";
 import { typedNumber } from "./numbers.js";
+import { guardPresses } from "./presses.js";
+import { heldQuestion } from "./question.js";
 import { replay } from "./replay.js";
 import { seat } from "./seat.js";
 import { share } from "./share.js";
@@ -18,6 +20,7 @@ import { theme } from "./theme.js";
 
 const [data, scenes] = await Promise.all(["answers", "scenes"].map((name) => json(`data/${name}.json`)));
 document.documentElement.dataset.live = "";
+guardPresses();
 
 const view = {};
 /** Show the view that contains a section, and hide the others. Sections without `data-view` form the main page. */
@@ -53,6 +56,7 @@ let restarting = Promise.resolve(); // games restart one at a time: the server l
 /** Apply a change in "Ask" to the view, and to the tools that use its controls. */
 function edit(change, way = "replace") {
   Object.assign(view, change);
+  Object.assign(view, heldQuestion(view));
   question.show();
   player.assume();
   design.assume();
@@ -75,7 +79,7 @@ const tools = analysts({
     remember("push", "ask");
     scrollToSection("ask");
     player.describe();
-    question.show();
+    question.open();
     ownQuestion.show();
   },
   place(part) { view.part = part; remember("replace"); },
@@ -111,7 +115,7 @@ async function begin(address, isNew) {
   const { view: found, mended, notes, isRefused, error } = await read(address).catch(async (each) => ({ ...await read(""), isRefused: true, error: each }));
   Object.assign(view, found);
   reveal(view.at);
-  question.show();
+  question.open();
   screens.show();
   design.show();
   if (view.square !== found.square) mended.push("square");

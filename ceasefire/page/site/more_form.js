@@ -21,6 +21,8 @@ const FIRST_LEVELS = { [SURVIVAL]: 0.8, contribution: 0.1, war_risk: 0.005 };
 const group = (name, ...inside) => make("fieldset", {}, make("legend", {}, name), ...inside);
 const goalOf = (vary) => Object.keys(GOALS).find((each) => each in vary);
 export const varying = (setting = "reliability") => ({ setting, values: FIRST_VALUES[setting] });
+/** What the visitor has switched away from, for the way back: curves and targets by quantity, and values by setting. */
+const left = { vary: {}, values: {}, targets: {} };
 
 /** Return a search whose results are radio buttons. It lists the `main` options and the `chosen()` one at first. */
 function picker(known, label, { among, examples, chosen, pick }) {
@@ -46,9 +48,15 @@ export function drawForm(known, own, view, changed) {
     $("#more-varied").replaceChildren(...(view.vary ? variedFields(known, own, view.vary, changed) : []));
     drawTarget();
   }
-  function resetTarget() {
-    if (view.vary) delete view.vary[goalOf(view.vary)];
-    if ($("#has-target").checked) view.vary[measured().better === "lower" ? "at_most" : "at_least"] = FIRST_LEVELS[view.quantity] ?? null;
+  function measure(quantity) {
+    const goal = view.vary && goalOf(view.vary);
+    if (goal) {
+      left.targets[view.quantity] = { [goal]: view.vary[goal] };
+      delete view.vary[goal];
+    }
+    view.quantity = quantity;
+    const firstTarget = { [measured().better === "lower" ? "at_most" : "at_least"]: FIRST_LEVELS[quantity] ?? null };
+    if ($("#has-target").checked) Object.assign(view.vary, left.targets[quantity] ?? firstTarget);
     drawTarget();
     changed();
   }
@@ -61,15 +69,15 @@ export function drawForm(known, own, view, changed) {
     $("#more-varied [type=search]")?.oninput(); // its results state current values
     changed();
   }
-  const pick = (quantity) => { view.quantity = quantity; resetTarget(); };
-  $("#has-target").onchange = resetTarget;
+  $("#has-target").onchange = () => measure(view.quantity);
   $("#is-varied").onchange = ({ target }) => {
-    view.vary = target.checked ? varying() : null;
+    if (!target.checked) left.vary[view.quantity] = view.vary;
+    view.vary = target.checked ? left.vary[view.quantity] ?? varying() : null;
     drawVaried();
     changed();
   };
   $("#more-quantity").replaceChildren(
-    group("What to measure", ...picker(known, "Search all quantities", { among: () => known.quantities, examples: "ground, strikes", chosen: () => view.quantity, pick })));
+    group("What to measure", ...picker(known, "Search all quantities", { among: () => known.quantities, examples: "ground, strikes", chosen: () => view.quantity, pick: measure })));
   $("#more-settings").replaceChildren(group("Further settings", ...settingFields(known, own, settingChanged, redraw)));
   drawVaried();
 }
@@ -103,13 +111,16 @@ function variedFields(known, own, vary, changed) {
       placeholder: hasUsualRange ? "the usual range" : "",
     });
     input.onchange = () => {
-      Object.assign(vary, { within: undefined, values: undefined }, typedValues(input, { scale, min, max, most: known.most_values, isSize: isHeadcount(unit) }));
+      const typed = typedValues(input, { scale, min, max, most: known.most_values, isSize: isHeadcount(unit) });
+      if (!input.validity.valid) return;
+      Object.assign(vary, { within: undefined, values: undefined }, typed);
       changed();
     };
     values.replaceChildren(labelled(title({ label: "values" }, typedIn), input, `Two ends, such as 10 to 90, or a list of up to ${known.most_values}. ${description}`));
   }
   function pick(setting) {
-    Object.assign(vary, { within: undefined }, varying(setting));
+    left.values[vary.setting] = { within: vary.within, values: vary.values };
+    Object.assign(vary, { within: undefined }, varying(setting), left.values[setting]);
     drawValues();
     changed();
   }
@@ -123,7 +134,9 @@ function targetFields(known, vary, quantity, changed) {
     if (goal === "matches") return labelled("Framework to match", select(Object.entries(known.frameworks), vary.matches, (name) => { vary.matches = name; changed(); }));
     const input = make("input", { value: typedText(vary[goal], quantity.scale), required: true });
     input.onchange = () => {
-      vary[goal] = typedNumber(input, quantity) ?? vary[goal];
+      const typed = typedNumber(input, quantity);
+      if (!input.validity.valid) return;
+      vary[goal] = typed;
       changed();
     };
     return labelled(quantity.unit ? `Target (${quantity.unit})` : "Target", input);

@@ -2,6 +2,7 @@
 
 import { isUsual, one } from "./address.js";
 import { CONTROLS, DEFAULTS, PRESETS, SURVIVAL, assumptions, earlierDefaults, isSpecial, precomputed, storedAnswer } from "./assumptions.js";
+import { hasAnswer } from "./dom.js";
 
 const controlNamed = (name) => CONTROLS.find((control) => control.name === name);
 const askedBy = (values, model) => assumptions({ ...DEFAULTS, ...earlierDefaults(model), ...values }, model);
@@ -10,6 +11,11 @@ const hasSettings = (question, settings) => Object.entries(settings).every(([key
 export const isStored = (view) => !view.own && !view.vary && view.quantity === SURVIVAL;
 /** Return a copy of the framework, scenario and settings that the view asks about. */
 export const questionOf = (view) => one(view.own ?? storedAnswer(view).asked);
+
+/** Return what the server is sent to simulate the question of a view. */
+export const requestOf = (view) => structuredClone({ ...questionOf(view), vary: view.vary, quantity: view.quantity });
+/** Return the parts of the view that mark its question as asked, if the page still has its simulated answer. */
+export const heldQuestion = (view) => (!isStored(view) && hasAnswer("ask", requestOf(view)) ? { own: questionOf(view), q: "own" } : {});
 
 /** Return the key of the special preset whose assumptions are all part of a question, if there is one. */
 export function presetIn(question) {
@@ -78,4 +84,19 @@ export function moving(view, name, value) {
     Object.assign(question.settings, settingsFor(control, value, question));
   }
   return { ...asking(question), vary: control.keys.includes(view.vary?.setting) ? null : view.vary };
+}
+
+/** Return the parts of the view after a control returns to its further notch, where it stood in an `earlier` view. */
+export function returning(view, name, earlier) {
+  const [question, before] = [questionOf(view), questionOf(earlier)];
+  const keys = [...controlNamed(name).keys];
+  if (["response", "us"].includes(name)) {
+    keys.push(...[question, before].flatMap((each) => Object.keys(askedBy(frameworkControls(each)).settings)));
+    Object.assign(question, { framework: before.framework, text: before.text });
+  }
+  for (const key of keys) {
+    if (key in before.settings) question.settings[key] = before.settings[key];
+    else delete question.settings[key];
+  }
+  return { ...asking(question), vary: keys.includes(earlier.vary?.setting) ? earlier.vary : view.vary };
 }

@@ -82,6 +82,8 @@ function debriefView({ ending, choices, briefing }, { estimate, retake, precompu
 
 export function seat(view, { remember }) {
   let [turn, assumed, queue] = [0, "", Promise.resolve()];
+  const interrupted = new Map(); // the games that a change in "Ask" has restarted, by their assumptions
+  const played = () => Object.fromEntries([...Object.keys(NO_SEAT), "game"].map((key) => [key, view[key]]));
   const choices = () => view.choices.split(".").filter(Boolean);
   const hasCurrentModel = () => stored.models[view.v] === stored.models[VERSION];
   const isStored = () => view.seat === "usa" && view.game === FIRST_GAME && hasCurrentModel()
@@ -136,7 +138,7 @@ export function seat(view, { remember }) {
     $("[data-seat=usa]").disabled = absent;
     $("#seat-assumptions").textContent = [
       screen?.game === FIRST_GAME ? PICKED : screen?.picked,
-      files ? "This game is precomputed with the default assumptions; yours do not change it." : "This game uses the six controls in Ask, and restarts if you change them. “Out, not replaced” and settings under “More” do not apply.",
+      files ? "This game is precomputed with the default assumptions; yours do not change it." : "This game uses the six controls in Ask, and restarts if you change them, unless you change them back. “Out, not replaced” and settings under “More” do not apply.",
       screen && !hasCurrentModel() && "It continues under the earlier version of the model with which it began.",
       absent && "Under your assumptions the United States takes no part.",
     ].filter(Boolean).join(" ");
@@ -147,6 +149,7 @@ export function seat(view, { remember }) {
     const own = ++turn;
     assumed = JSON.stringify(assumptions(view));
     status(view.seat && "Simulating …");
+    $("#seat-screen").inert = true; // its decision has been taken
     try {
       const screen = view.seat ? await load(finish) : null;
       if (own !== turn) return false;
@@ -160,6 +163,8 @@ export function seat(view, { remember }) {
       else render(null);
       status(failure(error, retry, before ? "That step failed. " : "This game cannot be opened. "));
       return false;
+    } finally {
+      if (own === turn) $("#seat-screen").inert = false;
     }
   }
 
@@ -168,12 +173,13 @@ export function seat(view, { remember }) {
   }
 
   function change(changes, finish, retry) {
-    const before = Object.fromEntries([...Object.keys(NO_SEAT), "game"].map((key) => [key, view[key]]));
+    const before = played();
     Object.assign(view, changes);
     return show(finish, before, retry);
   }
 
   async function go(changes, finish = false) {
+    interrupted.clear();
     if (!await change(changes, finish, () => go(changes, finish))) return;
     remember("push", "seat");
     $("#seat-step").scrollIntoView();
@@ -204,12 +210,18 @@ export function seat(view, { remember }) {
   addEventListener("afterprint", () => document.body.classList.remove("seat-only"));
 
   return {
-    show: () => show(),
+    show() {
+      interrupted.clear();
+      return show();
+    },
     unsaved: () => view.seat && !isStored() && "The file does not have this game, which needs a server. To keep its debrief, print it.",
     async assume() {
       if (files || assumed === JSON.stringify(assumptions(view))) return;
       const isAbsent = !view.seat || (view.seat === "usa" && view.us === "without");
-      Object.assign(view, isAbsent ? NO_SEAT : { ...FRESH, orders: joined(orders(0)) });
+      const restarted = isAbsent ? NO_SEAT : { ...FRESH, orders: joined(orders(0)) };
+      const resumed = interrupted.get(JSON.stringify(assumptions(view)));
+      interrupted.set(assumed, view.seat && played());
+      Object.assign(view, resumed || restarted);
       await show();
       remember("replace");
     },

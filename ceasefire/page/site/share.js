@@ -1,13 +1,14 @@
 // The Share dialog: a link to the current view, and the whole page as one file or a results folder's memo.
 
 import { write } from "./address.js";
-import { $, all, failure, fetched, files, latest, make, save } from "./dom.js";
+import { $, all, failure, fetched, files, latest, make } from "./dom.js";
+import { isOnThisMachine, savePage } from "./sending.js";
 
 /** Return the parts of a note on who can use the address; none if anybody can. `isFolder`: the view is a results folder. */
 function advice(isFolder) {
-  const here = !location.protocol.startsWith("http") || /^(localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname);
-  if (files) return here ? ["This address works on this machine only. Put the page on a web host, or send its file and the part of the address from # on."] : [];
-  const reach = here ? "This address works on this machine only, in a browser that has opened the server with its token." : "This address works while the server runs, for those who have opened it with its token.";
+  const itsFiles = "documents" in document.documentElement.dataset ? "its folder" : "its file";
+  if (files) return isOnThisMachine ? [`This address works on this machine only. Put the page on a web host, or send ${itsFiles} and the part of the address from # on.`] : [];
+  const reach = isOnThisMachine ? "This address works on this machine only, in a browser that has opened the server with its token." : "This address works while the server runs, for those who have opened it with its token.";
   if (isFolder) return [`${reach} To send an answer to anybody else, use its memo, which has the table and the chart.`];
   return [`${reach} To send the view to anybody else, download it: the file opens in any browser. For a web host, `,
     make("code", {}, "ceasefire app --export FOLDER"), " writes the page as files."];
@@ -38,10 +39,7 @@ export function share(view, tools) {
   async function send() {
     try {
       const [response] = await Promise.all([fetched("ceasefire.html"), tools.stage.complete()]);
-      const page = await response.text();
-      const sent = JSON.stringify({ address: write(view, true), answers: latest }).replaceAll("<", "\\u003c");
-      const end = page.lastIndexOf("</body>");
-      save("ceasefire.html", `${page.slice(0, end)}<script type="application/json" id="sent">${sent}</script>${page.slice(end)}`);
+      savePage("ceasefire.html", await response.text(), { address: write(view, true), answers: latest });
       said.textContent = unsaved() ? `Saved as ceasefire.html. ${unsaved()}` : "The file ceasefire.html opens at this view, without a server.";
     } catch (error) {
       said.replaceChildren(failure(error, send, "The file could not be made. "));

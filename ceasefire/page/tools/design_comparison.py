@@ -15,19 +15,25 @@ from ceasefire.api.sweeps import comparison
 from ceasefire.page.answer import answer_words
 from ceasefire.page.article.explainer import SHORT_TITLES, survival_text
 from ceasefire.page.article.texts import risk
-from ceasefire.page.estimates import RUNS, row_as_json
+from ceasefire.page.estimates import RUNS, SHARDS, row_as_json
 from ceasefire.page.request import CeasefireRequest, own_framework
 from environment.frameworks.framework import TIER_KEYS, Framework, leaves, load
 from environment.frameworks.names import PLAN
+from experiments.designs.design import Design
 from experiments.designs.study import override
-from experiments.running.in_memory import RecentShards
+from experiments.running.in_memory import simulate_piece
 from experiments.settings.table import CLAUSE
+from experiments.sweep import design_of
 
 QUESTION = "How does your plan compare?"
 REPORTED, OWN = 0, 1
 """The design points of the two plans."""
-_SHARDS = RecentShards(40)
-"""Most designs share the runs of the reported plan and of the baselines."""
+
+
+def next_piece(data: Mapping[str, Any]) -> dict[str, Any]:
+    """Simulate about a second of a comparison; return the runs ``done``, ``of`` how many, or else its ``answer``."""
+    done, total = simulate_piece([_design(_asked(data), RUNS)], SHARDS)
+    return {"done": done, "of": total} if done < total else {"answer": compare_design(data)}
 
 
 def compare_design(data: Mapping[str, Any]) -> dict[str, Any]:
@@ -39,20 +45,29 @@ def compare_design(data: Mapping[str, Any]) -> dict[str, Any]:
         The answer as `answer_words` gives it, and the estimates of both ``plans`` for a chart. Each plan has its
         ``changes`` from the reported plan in words, and ``assumed`` states the settings of both.
     """
-    asked = {key: data[key] for key in ("framework", "text", "settings") if key in data}
-    return _comparison(json.dumps(asked), RUNS)
+    return _comparison(_asked(data), RUNS)
 
 
-@lru_cache(maxsize=64)
-def _comparison(asked: str, runs: int) -> dict[str, Any]:
+def _asked(data: Mapping[str, Any]) -> str:
+    return json.dumps({key: data[key] for key in ("framework", "text", "settings") if key in data})
+
+
+@lru_cache(maxsize=32)
+def _design(asked: str, runs: int) -> Design:
     request = CeasefireRequest.parse(json.loads(asked))
     _ = request.undrawn  # rejects an invalid framework or horizon before anything is simulated
     own = own_framework(request.text)
     study = comparison((request.framework, own), {**request.fitted, **request.settings}, request.scenario)
-    results = results_in_memory(override(study, "the web app", runs=runs), _SHARDS)
+    return design_of(override(study, "the web app", runs=runs))
+
+
+@lru_cache(maxsize=64)
+def _comparison(asked: str, runs: int) -> dict[str, Any]:
+    request, study = CeasefireRequest.parse(json.loads(asked)), _design(asked, runs).study
+    results = results_in_memory(study, SHARDS)
     label = SHORT_TITLES.get(request.framework, request.framework)
     plans = [
-        _plan("Your plan", own, results.table, OWN),
+        _plan("Your plan", own_framework(request.text), results.table, OWN),
         _plan(label, load(request.framework), results.table, REPORTED),
     ]
     given = describe_study(study)

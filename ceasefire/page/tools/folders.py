@@ -34,12 +34,14 @@ def stored_answer(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
     """Return the answer of a ``folder``, or its answer ``about`` another quantity, and what else it offers.
 
     With ``memo`` in the request, return only the ``memo``. If the runs allow no answer about the quantity, or no
-    chart, the result has the reason under ``refusal``.
+    chart, the result has the reason under ``refusal``. Every result has the `folder_state` from which it comes.
     """
     folder = folder_of(root, data.get("folder"))
-    results, provenance = _opened(folder, _last_change(folder)), read_provenance(folder) or {}
+    state = _state(folder)
+    results, provenance = _opened(folder, state), read_provenance(folder) or {}
     quantities, about = _quantities(results, provenance), data.get("about")
     found: dict[str, Any] = {
+        "state": state,
         "quantities": quantities,
         "cases": watchable_cases(results, provenance),
         "report": (folder / "report" / "report.html").is_file(),
@@ -49,7 +51,7 @@ def stored_answer(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
     except BadInput as fault:
         return found | {"refusal": f"This folder cannot answer about that. Choose {fault.allowed}."}
     if data.get("memo"):
-        return {"memo": answer_memo(result)}
+        return {"state": state, "memo": answer_memo(result)}
     found |= answer_words(result) | answer_tables(result) | {"code": _python_code(folder, about)}
     try:
         return found | answer_chart(result)
@@ -64,7 +66,7 @@ def stored_question(root: Path, data: Mapping[str, Any]) -> dict[str, str]:
     except CeasefireError:
         return {"obstacle": "Cannot be opened"}
     try:
-        return {"question": _question(folder, _last_change(folder))}
+        return {"question": _question(folder, _state(folder))}
     except FolderInUse:
         return {"obstacle": "Still being written"}
     except CeasefireError:
@@ -72,21 +74,30 @@ def stored_question(root: Path, data: Mapping[str, Any]) -> dict[str, str]:
 
 
 def stored_run(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the `replay_request` for a run of a ``folder``."""
+    """Return the `replay_request` for a run of a ``folder``, with its `folder_state`."""
     folder = folder_of(root, data.get("folder"))
-    return replay_request(_opened(folder, _last_change(folder)), read_provenance(folder) or {}, data)
+    state = _state(folder)
+    return replay_request(_opened(folder, state), read_provenance(folder) or {}, data) | {"state": state}
 
 
-def _last_change(folder: Path) -> int:
+def folder_state(root: Path, data: Mapping[str, Any]) -> dict[str, str]:
+    """Return the ``state`` of a ``folder``: a text that changes with its files, and is empty if it cannot be found."""
+    try:
+        return {"state": _state(folder_of(root, data.get("folder")))}
+    except CeasefireError:
+        return {"state": ""}
+
+
+def _state(folder: Path) -> str:
     latest = 0
     for path in (folder, *folder.rglob("*")):
         with suppress(FileNotFoundError):  # a running sweep renames its files
             latest = max(latest, path.stat().st_mtime_ns)
-    return latest
+    return str(latest)  # JavaScript would round so large a number
 
 
 @lru_cache(maxsize=3)
-def _opened(folder: Path, last_change: int) -> ExperimentResults:
+def _opened(folder: Path, state: str) -> ExperimentResults:
     try:
         return open_result(folder)
     except FolderInUse:
@@ -96,7 +107,7 @@ def _opened(folder: Path, last_change: int) -> ExperimentResults:
 
 
 @lru_cache(maxsize=MOST_FOLDERS)
-def _question(folder: Path, last_change: int) -> str:
+def _question(folder: Path, state: str) -> str:
     return open_result(folder).displayed().question
 
 
