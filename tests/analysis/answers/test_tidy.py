@@ -7,7 +7,6 @@ import io
 import pandas as pd
 import pytest
 
-from analysis.wording.setting_words import describe_settings
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.single import run
 from ceasefire.api.studies import Study
@@ -49,9 +48,7 @@ def test_bad_names_get_one_message(grid):
 
 @pytest.mark.slow
 def test_a_single_run_names_its_settings():
-    assert describe_settings({"violator": "strongly"}) in " ".join(
-        str(run("plan", incentive="high", days=2)).split()
-    )
+    assert run("plan", incentive="high", days=2).answer().given == ["Russia's incentive to attack: high"]
 
 
 @pytest.mark.slow

@@ -137,10 +137,10 @@ def test_only_an_outcome_of_the_coalition_is_called_a_sum(name, is_sum):
 
 
 @pytest.mark.parametrize("name", ["cost", "war_risk"])
-def test_the_horizon_is_stated_and_only_a_risk_is_called_scaled(name):
+def test_the_horizon_is_stated_and_a_yearly_number_is_called_scaled_once(name):
     about = toy_results({"parameters": {"arrival_hours": [12, 48]}, "days": 120}, lambda _: 20).about(name)
     for text in (about.answer().text(), about.caption()):
-        assert "120 days" in text and text.count(SCALED_RISKS) == (name == "war_risk")
+        assert "120 days" in text and text.count(SCALED_RISKS) == 1
 
 
 def test_no_level_for_a_paper_is_rounded_to_an_end_of_its_interval():
