@@ -45,7 +45,8 @@ def test_r21_a_missed_short_wait_counts_only_as_far_as_a_response_could_have_met
 
 @pytest.mark.parametrize(("wait", "strength"), [(0.0, 0.0), (143.0, 0.0), (144.0, 1.0)])
 def test_a_force_counts_after_a_renunciation_if_it_arrives_within_the_wait(wait, strength):
-    run = play(**SIX_DAYS | RENOUNCES | {WAIT: wait})
+    open_at_once = {f"framework.tier_{k}.opens_hours": 0 for k in (2, 3)}
+    run = play(**SIX_DAYS | RENOUNCES | open_at_once | {WAIT: wait})
     assert run.outcomes["ending"] == "abrogation"
     assert [row.x for row in run.find(Event.WAR_ANSWERED)] == pytest.approx([strength] * 2)
 

@@ -1,11 +1,14 @@
 """A tier with the trigger ``repeated`` opens after enough breaches or a major attack, and Russia expects that (R12)."""
 
+import math
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
 from analysis.answers.without_effect import scenario_notes
 from analysis.wording.setting_words import describe_settings
+from ceasefire.page.dashboard.breach import idle, uncalled_card
 from ceasefire.solvers.games.ceasefire_parameters import case_parameters
 from environment.engine.compiled_scenario import RUSSIA, UKRAINE
 from environment.engine.compiler.kernel import entry_point
@@ -143,6 +146,13 @@ def test_a_count_that_is_never_reached_gives_the_runs_of_a_tier_for_major_attack
 def test_the_solvers_refuse_the_trigger(solver):
     with pytest.raises(BadInput, match=r"tier_2.trigger.*keeps no count of breaches"):
         solver(settings=REPEATED)
+
+
+def test_the_dashboard_says_what_the_tier_waits_for():
+    tier = resolve(settings=REPEATED).framework.tiers[1]
+    shelling = SimpleNamespace(start=0.0, end=math.inf, level=2, case=True)
+    assert "Only for repeated breaches or a major attack." in uncalled_card(shelling, tier, 30.0)
+    assert "repeated breaches or a major attack" in idle(tier)
 
 
 def test_the_treaty_and_the_answers_state_the_rule():

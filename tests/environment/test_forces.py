@@ -50,11 +50,17 @@ def test_the_defaults_change_no_scenario_and_are_not_sampled(version):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("framework", ["plan", "forward-tripwire"])
-def test_twice_the_troops_double_the_land_force_and_nothing_else(framework):
+@pytest.mark.parametrize(
+    ("version", "on_the_line"),
+    [({"model_version": 13}, {}), ({}, {"tripwire.cost": 6, "tripwire.war_weight": 2})],
+    ids=["earlier", "from 15"],
+)
+def test_twice_the_troops_double_the_land_force_and_nothing_else(framework, version, on_the_line, model_15):
     doubled = {"denial": 0.03, "punishment": 8, "cost": 4, "war_weight": 0.4}
     by_hand = {f"{LAND}.{field}": value for field, value in doubled.items()} | {"tripwire.denial": 0.008}
     usual, larger, expected = (
-        logs(resolve(framework, settings=each, days=120)) for each in ({}, {"troops": 45_000}, by_hand)
+        logs(resolve(framework, settings=version | each, days=120))
+        for each in ({}, {"troops": 45_000}, by_hand | on_the_line)
     )
     assert larger == expected != usual
 

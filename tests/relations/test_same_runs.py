@@ -3,8 +3,9 @@
 import numpy as np
 import pytest
 
+from environment.forces import ON_THE_LINE, TRIPWIRE
 from environment.frameworks import framework as frameworks
-from environment.parameters import schema
+from environment.parameters import RULES_OF_15, SWITCHES, schema
 from experiments.compiled import simulate_many
 from tests.relations.designs import (
     COALITION,
@@ -97,7 +98,8 @@ def with_new_tier(hours, measures):
 
 def land_force(factor):
     fields = "denial", "punishment", "cost", "war_weight"
-    keys = [*(f"measures.reassurance_force_land.{field}" for field in fields), "tripwire.denial"]
+    on_the_line = ON_THE_LINE if SWITCHES[RULES_OF_15] else [TRIPWIRE]
+    keys = [*(f"measures.reassurance_force_land.{field}" for field in fields), *on_the_line]
     return {key: factor * float(schema()[key].value) for key in keys}
 
 

@@ -10,7 +10,7 @@ from analysis.one_run.history import LEVEL_PHRASES, CaseHistory, Violation
 from analysis.wording.places import at
 from ceasefire.page.dashboard.model import fatal_violation, history_of
 from environment.frameworks.framework import Tier
-from environment.frameworks.triggers import AT_LEAST
+from environment.frameworks.triggers import AT_LEAST, MAJOR_ATTACK
 from environment.model import CeasefireModel
 from environment.narration.responses import BLOCKED, UKRAINE, TierResponse
 from environment.support.formatting import counted, format_percent
@@ -125,6 +125,8 @@ def uncalled_card(breach: Breach, tier: Tier, now: float) -> Card:
         return Card("", "Not called.")
     if tier.responds_from > max(breach.level, 1):
         return Card("", _only_for(tier))
+    if tier.trigger_type.needs_repetition and breach.level < MAJOR_ATTACK:
+        return Card("", "Only for repeated breaches or a major attack.")
     if opens > 0:
         condition = "" if breach.case else " and the breach is verified"
         return Card("", f"Can be called in {hours(opens)} if the fighting goes on{condition}.")
