@@ -90,7 +90,7 @@ def test_no_name_of_the_talks_is_also_one_of_cease_fires():
     ("words", "said"),
     [
         ("compare plan --quantity agreed --assumptions", "use ceasefire sweep with --vary"),
-        ("compare plan --change talks.pressure=1", "sweep"),
+        ("compare plan --change talks.pressure=1", "talks.pressure: got"),
         ("run --set talks.pressure=1", "need talks or sweep"),
         ("sweep --vary talks.presure=0,1", "did you mean 'talks.pressure'"),
         ("sweep --vary talks.pressure=0,1 --quantity cost", "a quantity of the talks: agreed"),
