@@ -131,6 +131,11 @@ class StudyNotes(StudyFacts):
     def _point_settings(self) -> list[dict[str, Any]]:
         return [self.study.settings_at(row)[1] for row in self._grid]
 
+    @property
+    def has_fixed_parameters(self) -> bool:
+        """Whether the cease-fires are simulated without the calibrated parameter sets."""
+        return self.study.fixed_parameters
+
     def notes_about(self, *quantities: str) -> list[Note]:
         """Return every note on the runs, settings and assumptions, for an answer about the keys of `quantities`.
 
@@ -140,7 +145,7 @@ class StudyNotes(StudyFacts):
         if is_explanation(self.study):  # its note has the command that repeats it
             own_note = Note(own_note, topic=ADVICE)
         on_quantities = [note for key in quantities for note in self.notes_on_quantity(key)]
-        on_levels = [UNCALIBRATED] if self.study.fixed_parameters else []
+        on_levels = [UNCALIBRATED] if self.has_fixed_parameters else []
         return ranked([own_note, *self.caveats, *self.limit_notes, *on_quantities, *on_levels, *self.assumed])
 
     @cached_property

@@ -73,7 +73,7 @@ def test_one_table_compares_each_guarantee_with_ukraine_alone(compared):
     assert [row[0] for row in exhibit.rows] == ["Ukraine alone", "the plan", "Our draft"]
     assert exhibit.rows[0][3] == "reference"
     assert exhibit.results[0].startswith("Changing the guarantee from Ukraine alone to")
-    assert THREE_EFFECTS in exhibit.rests_on
+    assert THREE_EFFECTS in exhibit.rests_on and "fixed parameters" not in words(compared)
     assert "A deal without Western troops removes those of the plan or of “Our draft”." in exhibit.rests_on
 
 

@@ -87,6 +87,11 @@ class TalksWording(StudyNotes):
         is_fixed = all(own["talks.uncertainty"] == "none" for own in self._values)
         return "with fixed stakes" if is_fixed else "with sampled stakes"
 
+    @property
+    def has_fixed_parameters(self) -> bool:
+        """Whether the cease-fires lack the calibrated parameter sets, which talks draw by a setting of their own."""
+        return not all(own["talks.parameter_sets"] for own in self._values)
+
     def subject(self, point: int) -> str:
         """Return the guarantee of a design point as a sentence names it."""
         own, (framework, settings) = self._values[point], self.study.settings_at(self._grid[point])
