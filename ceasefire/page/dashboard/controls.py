@@ -5,7 +5,29 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
+import ipyvue
 import solara
+import traitlets
+
+
+class PressGuard(ipyvue.VueTemplate):  # type: ignore[misc]  # ipyvue ships no types
+    """An invisible widget that gives the page the web app's guard against double clicks and held keys.
+
+    It exempts the last of Mesa's buttons, Step, which visitors press in quick succession on purpose.
+    """
+
+    template = traitlets.Unicode("""
+        <template><span hidden></span></template>
+        <script>
+        function exemptStep(event) {
+          event.target.closest(".v-navigation-drawer .v-card .v-btn:last-child")?.setAttribute("data-repeats", "");
+        }
+        async function guard() {
+          for (const type of ["mousedown", "keydown"]) addEventListener(type, exemptStep, true);
+          (await import("/page/presses.js")).guardPresses();
+        }
+        module.exports = { created() { window.pressGuard ??= guard(); } };
+        </script>""").tag(sync=True)
 
 
 @solara.component

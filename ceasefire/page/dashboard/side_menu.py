@@ -14,6 +14,7 @@ from ipyvuetify import Btn  # type: ignore[attr-defined]  # its widgets are gene
 from mesa.visualization import Slider, SolaraViz
 from mesa.visualization.solara_viz import UserInputs, split_model_params
 
+from ceasefire.page.dashboard.controls import PressGuard
 from environment.errors import BadInput
 
 UNCHANGED, CHANGED = "Settings", "Press Reset to apply your changes."
@@ -104,6 +105,7 @@ def dashboard(menu: Menu, components: Sequence[Any], name: str) -> None:
     MENU.provide(menu)
     SolaraViz(menu.model, components=components, name=name)
     _side_menu(menu)
+    PressGuard.element()
 
 
 @solara.component
