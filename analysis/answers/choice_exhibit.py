@@ -48,20 +48,23 @@ class ChoiceExhibit(Exhibit):
 
 
 class ChoiceAnswer:
-    """The parts of the exhibit about some `options`. `over_sets` is None if no other assumptions were tried."""
+    """The parts of the exhibit about some `options`.
 
-    def __init__(self, options: ReportedOptions, over_sets: ChoiceOverSets | None) -> None:
-        self.options, self._over_sets = options, over_sets
+    `over_sets` is None if no other assumptions were tried. The study has `listed` options, of which some may be alike.
+    """
+
+    def __init__(self, options: ReportedOptions, over_sets: ChoiceOverSets | None, listed: int) -> None:
+        self.options, self._over_sets, self._listed = options, over_sets, listed
         self._goal, self._outcome, self._choice = options.goal, options.outcome, options.choice
         self._measure = options.gains.measure
 
     def _from_reference(self, point: int) -> Difference:
-        return self.options.difference(point, REFERENCE, comparisons=len(self.options.frontier) - 1)
+        return self.options.difference(point, REFERENCE, comparisons=len(self.options.shown) - 1)
 
     @cached_property
     def numbers(self) -> NumberFormat:
         """The format of the quantity to improve."""
-        levels = {point: self.options.gain(point).value for point in self.options.frontier}
+        levels = {point: self.options.gain(point).value for point in self.options.shown}
         apart = []
         if self._choice and self._from_reference(self._choice).is_change:
             apart.append((levels[REFERENCE], levels[self._choice]))
@@ -86,9 +89,10 @@ class ChoiceAnswer:
         )
         if choice == REFERENCE:
             return [choice_line, reference_level]
+        setting, values = options.change_to(choice)
         change = change_line(
-            setting="the terms",
-            values=(options.reference_name, "the choice"),
+            setting=setting,
+            values=values,
             quantity=self._measure.noun,
             levels=(options.gain(REFERENCE).value, options.gain(choice).value),
             difference=self._from_reference(choice),
@@ -119,9 +123,9 @@ class ChoiceAnswer:
 
     @cached_property
     def table(self) -> ExhibitTable:
-        """The frontier, with the reference and the choice."""
+        """The options that are shown."""
         options, rows = self.options, []
-        for point in options.frontier:
+        for point in options.shown:
             remark = options.remark(point)
             label = f"{options.label(point)} ({remark})" if remark else options.label(point)
             difference = None if point == REFERENCE else self._from_reference(point)
@@ -131,9 +135,7 @@ class ChoiceAnswer:
             level_head=self._measure.label if self._measure.unit == PERCENT else self._measure.axis,
             numbers=self.numbers,
             cases=rows,
-            further=[
-                self._risk_column(limit, options.frontier) for limit in self._goal.limits[:MOST_COLUMNS]
-            ],
+            further=[self._risk_column(limit, options.shown) for limit in self._goal.limits[:MOST_COLUMNS]],
             has_ranges=options.experiment.facts.shows_sets,
         )
 
@@ -214,13 +216,24 @@ class ChoiceAnswer:
             return self.options.letters[point]
         return f"the choice with {listed([f'“{term}”' for term in self.options.terms(point, self._choice)])}"
 
+    def _omission_notes(self) -> Iterator[str]:
+        """Yield which options the table leaves out."""
+        options = self.options
+        if len(options.shown) < self._outcome.options:
+            limited = options.risks(self._goal.limits[0]).measure.noun
+            choice = "" if self._choice is None else " the choice,"
+            yield (
+                f"The table shows {len(options.shown)} of the {self._outcome.options:,} options: the first,{choice} "
+                f"and those that did best in the search for their level of {limited}."
+            )
+        if repeated := self._listed - self._outcome.options:
+            yield f"Options that are the same as an earlier one are left out ({repeated:,} of {self._listed:,})."
+
     def _rival_notes(self) -> Iterator[str]:
         """Yield what the other options say about the choice, or about the lack of one."""
         options = self.options
         if self._choice is None:
-            open_points = [
-                point for point in options.frontier if options.standing(point) is not Standing.OVER
-            ]
+            open_points = [point for point in options.shown if options.standing(point) is not Standing.OVER]
             if open_points:
                 names = listed([*map(self._as_change, open_points)], "or")
                 yield f"More runs may show that {names} is within the limit."
@@ -297,8 +310,9 @@ class ChoiceAnswer:
     def _method_note(self) -> Note:
         return Note(
             f"A search of {self._outcome.runs:,} runs narrowed the options to at most {FINALISTS}, and chose the best "
-            "whose simultaneous 97.5% bound is within the limit. Only fresh runs are reported. Options are ordered by "
-            "the limited quantity. A term adds the difference between the choice and the choice without it.",
+            "whose simultaneous 97.5% bound is within the limit. Only fresh runs are reported. After the first, "
+            "options are ordered by the limited quantity. A term adds the difference between the choice and the "
+            "choice without it.",
             Rank.METHOD,
         )
 
@@ -324,7 +338,7 @@ class ChoiceAnswer:
             yield self._level_row(point, measure, options.gain(point))
             for limit in self._goal.limits:
                 yield self._level_row(point, options.risks(limit).measure, options.risk(limit, point))
-            if point in options.frontier and point != REFERENCE:
+            if point in options.shown and point != REFERENCE:
                 change = self._from_reference(point).estimate
                 yield self._change_row(point, REFERENCE, change)._replace(estimate=change)
         if self._choice is None:
@@ -381,6 +395,7 @@ class ChoiceAnswer:
         )
         own_notes = [
             *self._limit_notes(),
+            *self._omission_notes(),
             *self._rival_notes(),
             *self._assumption_notes(),
             *self._term_notes(),

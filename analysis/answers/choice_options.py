@@ -13,13 +13,15 @@ from analysis.estimation.factorial import Factorial, Place
 from analysis.estimation.goal import Goal, Limit
 from analysis.estimation.verdicts import Difference
 from analysis.wording.number_format import NumberFormat
-from analysis.wording.setting_words import setting_label, value_name
+from analysis.wording.setting_words import setting_label, setting_name, value_name
 from environment.frameworks.names import PLAN
 from environment.support.formatting import exact, listed
 from experiments.designs.option_studies import REFERENCE
 from experiments.storage.search_folder import Outcome
 
-THE_PLAN, FIRST_OPTION = "the plan", "the first option"
+THE_PLAN, FIRST_OPTION = "the plan", "option A"
+FEW_TERMS = 3
+"""An option with at most this many terms is named by all of them."""
 
 
 class Standing(Enum):
@@ -38,6 +40,7 @@ class ReportedOptions:
         self.choice = outcome.choice
         self._study = experiment.facts.study
         self._rows = self._study.rows()
+        self._has_many_terms = len(self._study.varied()) > FEW_TERMS
         self.places: dict[int, Place] = {cell.point: place for place, cell in experiment.layout.cells.items()}
         self.gains = experiment.factorial(goal.measure.name)
         self._risks = {limit.measure.name: experiment.factorial(limit.measure.name) for limit in goal.limits}
@@ -85,22 +88,34 @@ class ReportedOptions:
         )
 
     def risk_numbers(self, limit: Limit) -> NumberFormat:
-        """Return the format of a limited quantity, in which no option of the `frontier` reads like the limit."""
-        levels = [self.risk(limit, point).value for point in self.frontier]
+        """Return the format of a limited quantity, in which no `shown` option reads like the limit."""
+        levels = [self.risk(limit, point).value for point in self.shown]
         return NumberFormat.of(limit.measure.unit, levels, [(level, limit.value) for level in levels])
 
     @cached_property
-    def frontier(self) -> list[int]:
-        """The steps, the reference and the choice, from the best to the worst value of the first limited quantity."""
-        chosen = [] if self.choice is None else [self.choice]
+    def shown(self) -> list[int]:
+        """The options of the table: the reference, and then the others from the best value of the first limit.
+
+        Unless all options were run afresh, these are only the choice and the steps of the frontier.
+        """
+        others = {*self.points} if self.are_all_shown else {self.choice or REFERENCE, *self.outcome.steps}
         limit = self.goal.limits[0]
-        points = dict.fromkeys([REFERENCE, *chosen, *self.outcome.steps])
-        return sorted(points, key=lambda point: limit.excess(self.risk(limit, point).value))
+        others_in_order = sorted(others - {REFERENCE})
+        others_in_order.sort(key=lambda point: limit.excess(self.risk(limit, point).value))
+        return [REFERENCE, *others_in_order]
+
+    @property
+    def are_all_shown(self) -> bool:
+        """Whether the table has every option of the search."""
+        return len(self.points) == self.outcome.options
+
+    def differing(self, point: int, other: int) -> list[str]:
+        """Return the factors in which two options differ."""
+        return [key for key, value in self._rows[point].items() if value != self._rows[other][key]]
 
     def terms(self, point: int, other: int | None = None) -> list[str]:
         """Return an option's values in words: all of them, or those in which it differs from an `other` option."""
-        row = self._rows[point]
-        factors = [key for key in row if other is None or row[key] != self._rows[other][key]]
+        factors = self._rows[point] if other is None else self.differing(point, other)
         return [self.term(point, factor) for factor in factors]
 
     def term(self, point: int, factor: str) -> str:
@@ -110,8 +125,23 @@ class ReportedOptions:
             return str(value)
         if factor == "framework":
             return self.experiment.facts.subject(point)
-        key = next(iter(self._study.together.get(factor, [factor])))
+        key = self._setting_of(factor)
         return f"{setting_label(key)}: {value_name(key, value)}"
+
+    def _setting_of(self, factor: str) -> str:
+        return next(iter(self._study.together.get(factor, [factor])))
+
+    def change_to(self, point: int) -> tuple[str, tuple[str, str]]:
+        """Return what differs between the reference and an option, and its value in each."""
+        factor, *others = self.differing(point, REFERENCE)
+        if not (others or factor in self._study.named or factor == "framework"):
+            key = self._setting_of(factor)
+            start, end = (value_name(key, self._rows[each][factor]) for each in (REFERENCE, point))
+            return setting_name(key), (start, end)
+        start, end = (
+            f"“{'; '.join(self.terms(*pair))}”" for pair in ((REFERENCE, point), (point, REFERENCE))
+        )
+        return "the terms", (THE_PLAN if self.reference_name == THE_PLAN else start, end)
 
     def settings(self, point: int) -> dict[str, object]:
         """Return the settings that an option stands for."""
@@ -120,9 +150,10 @@ class ReportedOptions:
 
     @cached_property
     def reference_name(self) -> str:
-        """The reference in a sentence."""
-        is_plan = self._study.framework == PLAN and self.settings(REFERENCE) in ({}, {"framework": PLAN})
-        return THE_PLAN if is_plan else FIRST_OPTION
+        """The reference in a sentence. It is called the plan only if it is that, and has too many terms to list."""
+        study = self._study
+        is_plan = study.framework == PLAN and not study.settings and not self.settings(REFERENCE)
+        return THE_PLAN if is_plan and self._has_many_terms else FIRST_OPTION
 
     def description(self, point: int) -> str:
         """Return an option in full: by its changes to the plan if that is the reference, or else by all its values."""
@@ -132,20 +163,21 @@ class ReportedOptions:
 
     @cached_property
     def letters(self) -> dict[int, str]:
-        """The letter of each option of the `frontier`."""
-        return dict(zip(self.frontier, ascii_uppercase, strict=False))
+        """The letter of each `shown` option."""
+        return dict(zip(self.shown, ascii_uppercase, strict=False))
 
     def label(self, point: int) -> str:
-        """Return an option of the `frontier` with its letter, as a change to an earlier one if that is shorter."""
+        """Return a `shown` option with its letter, and many terms as a change to an earlier one."""
         words = self.description(point)
-        for earlier in self.frontier[: self.frontier.index(point)]:
+        earlier_options = self.shown[: self.shown.index(point)] if self._has_many_terms else []
+        for earlier in earlier_options:
             shorter = "; ".join([f"as {self.letters[earlier]}", *self.terms(point, earlier)])
             words = min(words, shorter, key=len)
         return f"{self.letters[point]}: {words}"
 
     def remark(self, point: int) -> str:
-        """Return whether an option is chosen or over a limit; empty for any other."""
-        return "chosen" if point == self.choice else self.standing(point).value
+        """Return whether an option is chosen, and whether it is or may be over a limit; empty if neither."""
+        return "; ".join(filter(None, ["chosen" if point == self.choice else "", self.standing(point).value]))
 
     @property
     def limits_in_words(self) -> str:

@@ -131,6 +131,7 @@ def answer_notes(experiment: Experiment, *factorials: Factorial) -> list[str]:
     for factorial in factorials:
         notes += _missing_data_notes(experiment, factorial)
         notes += rate_notes(experiment, factorial)
+        notes.append(_periods_note(factorial))
     notes += facts.notes_about(*(factorial.measure.quantity.key for factorial in factorials))
     notes += experiment.notes
     notes += [exact_value_note(key, values) for key, values in facts.placed_values.items()]
@@ -147,6 +148,25 @@ def answer_notes(experiment: Experiment, *factorials: Factorial) -> list[str]:
 def boxed_notes(experiment: Experiment, *factorials: Factorial) -> list[str]:
     """Return the `answer_notes` without any advice, for a chart or a caption."""
     return [note for note in answer_notes(experiment, *factorials) if Note.of(note).topic != ADVICE]
+
+
+def _periods_note(factorial: Factorial) -> str:
+    """Return a warning that gives the period of each case, if the quantity covers several; otherwise nothing."""
+    periods = {place: days for place, days in factorial.periods.items() if days}
+    if len({*periods.values()}) < 2:
+        return ""
+    cases: dict[float, list[str]] = {days: [] for days in sorted(periods.values())}
+    for index, factor in enumerate(factorial.layout.factors):
+        pairs = dict.fromkeys((place[index], days) for place, days in periods.items())
+        if factor.has_own_labels and len(pairs) == len(dict(pairs.keys())):  # its labels hide the periods
+            for level, days in pairs:
+                cases[days].append(factor.quoted_name(level))
+    words = [
+        f"{describe_horizon([days])} for {listed(names)}" if names else describe_horizon([days])
+        for days, names in cases.items()
+    ]
+    text = f"The cases have different periods ({'; '.join(words)}), and levels over different periods are not compared."
+    return Note(text, Rank.WARNING)
 
 
 def _missing_data_notes(experiment: Experiment, factorial: Factorial) -> list[str]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
@@ -282,6 +283,15 @@ class Factorial:
         cell = self.layout.cells[place]
         return cell.table, cell.point
 
+    @cached_property
+    def periods(self) -> dict[Place, float | None]:
+        """The days that the quantity covers at each design point. Levels over different periods are not compared."""
+        cells = self.layout.cells.items()
+        return {place: self.measure.period(cell.table.points[cell.point].days) for place, cell in cells}
+
+    def _share_periods(self, places: Sequence[Place], others: Sequence[Place]) -> bool:
+        return Counter(map(self.periods.get, places)) == Counter(map(self.periods.get, others))
+
     def is_reported(self, table: EstimateTable) -> bool:
         """Return whether a table has the quantity. A user-defined outcome needs the agent that reports it."""
         return self.measure.quantity.key in (*QUANTITIES, *table.own_outcomes)
@@ -353,6 +363,8 @@ class Factorial:
         return len(factors) == 1 and bool(factors[0].ranking) and factors[0].has_reference
 
     def _contrast(self, added: Sequence[Place], subtracted: Sequence[Place]) -> Estimate:
+        if not self._share_periods(added, subtracted):
+            return NOTHING
         added_points = [self._table_and_point(place) for place in added]
         subtracted_points = [self._table_and_point(place) for place in subtracted]
         table, point = added_points[0]
@@ -694,7 +706,10 @@ class Factorial:
         kept = sorted(compress(levels, matches))
         if len(kept) < 2:
             return {}
-        return dict(zip(kept, self._matched([{**within, factor: level} for level in kept]), strict=True))
+        groups = dict(zip(kept, self._matched([{**within, factor: level} for level in kept]), strict=True))
+        first = groups[kept[0]]
+        groups = {level: places for level, places in groups.items() if self._share_periods(places, first)}
+        return groups if len(groups) > 1 else {}
 
     def _effect(self, factor_index: int, within: Levels, effect_count: int) -> Effect | None:
         """Estimate a factor's effect, as one of `effect_count` effects; None if it has no two comparable levels.

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, Self
 
 import tomli_w
 
+from analysis.answers.asking.experiment import Experiment
 from analysis.answers.choice_exhibit import ChoiceAnswer, ChoiceExhibit
 from analysis.answers.choice_options import ReportedOptions
 from analysis.answers.reproduction import STUDY_FILE, Reproduction
@@ -20,7 +21,7 @@ from analysis.results.result import EstimateRow, Result
 from analysis.results.study_results import Results
 from analysis.storage.assumption_runs import FEWEST_SETS
 from analysis.storage.results_folder import ResultsFolder
-from analysis.wording.notes import ADVICE, Note
+from analysis.wording.notes import ADVICE, Note, Rank
 from environment.errors import BadInput
 from environment.frameworks.framework import Framework, to_mapping
 from environment.support.platforms import shell_join
@@ -87,8 +88,16 @@ class DesignResult(Results):
         days = max(point.days for point in self.table.points.values())
         goal = Goal.read(self._request.quantity, self._request.limits, days, self.own_outcomes)
         over_sets = ChoiceOverSets(goal, self._set_runs, self._found.assumptions) if self._set_runs else None
-        options = ReportedOptions(self._experiment(), goal, self._found)
-        return ChoiceAnswer(options, over_sets if over_sets and over_sets.sets >= FEWEST_SETS else None)
+        options = ReportedOptions(super()._experiment(), goal, self._found)
+        has_enough_sets = over_sets and over_sets.sets >= FEWEST_SETS
+        return ChoiceAnswer(options, over_sets if has_enough_sets else None, self._all_options.size())
+
+    def _experiment(self) -> Experiment:
+        """Return the reported options as a sweep, whose answers say that they ignore the limits."""
+        warning = (
+            f"This compares the options without the design's limit: {self._answer.options.limits_in_words}."
+        )
+        return super()._experiment()._replace(notes=[Note(warning, Rank.WARNING)])
 
     @property
     def settings(self) -> dict[str, Any] | None:
@@ -176,7 +185,7 @@ class DesignResult(Results):
     @property
     def _chart_notes(self) -> list[str]:
         options = self._answer.options
-        key = [f"{options.label(point)}." for point in options.frontier]
+        key = [f"{options.label(point)}." for point in options.shown]
         return [*key, *self._exhibit.conditions, self._answer.chart_source]
 
     def selected(self, *quantities: str) -> Iterator[EstimateRow]:

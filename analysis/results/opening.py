@@ -10,7 +10,7 @@ from analysis.results.design_results import DesignResult
 from environment.errors import CeasefireError
 from environment.support.user_files import user_path
 from experiments.designs.study import stored_study
-from experiments.storage.folder import has_search
+from experiments.storage.folder import is_design
 
 if TYPE_CHECKING:
     from analysis.results.changes import ChangeResults
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 def open_result(folder: str | Path) -> Results | ChangeResults | SampledResults | TalksResults:
     """Verify a results folder and return its result, without writing to it or running its author's code."""
     place = user_path(folder, "folder")
-    if has_search(place):
+    if is_design(place):
         return DesignResult(place)
     try:
         study = stored_study(place)

@@ -30,22 +30,25 @@ from analysis.storage.stored_tables import first_failure
 from ceasefire.api.assumptions import announce_time
 from ceasefire.api.running import Execution, Sweep
 from environment.errors import BadInput, RunFailed
-from environment.support.formatting import counted
+from environment.support.formatting import counted, listed
 from environment.support.user_files import user_path
 from experiments.designs.assumption_studies import PAIRS_PER_SET, with_baselines
-from experiments.designs.option_studies import NAME, REFERENCE, Options
+from experiments.designs.option_studies import REFERENCE, Options
 from experiments.designs.study import Study
+from experiments.designs.study_commands import DESIGN
 from experiments.designs.study_model import NO_BASELINE
 from experiments.running.progress import showing_progress
 from experiments.running.warmup import warm
 from experiments.settings.plain_names import DAYS
-from experiments.storage.folder import check_folder, has_search, is_ours, last_folder, store_files
+from experiments.storage.folder import check_folder, has_search, is_design, is_ours, last_folder, store_files
 from experiments.storage.kept_runs import count_kept_runs, noting_kept_runs
 from experiments.storage.lock import FolderLock
 from experiments.storage.search_folder import Outcome, Request, SearchFolder, assumptions_stage
 from experiments.sweep import claimed_folder
 from experiments.versioning.identity import SEMANTICS
 
+FEW_OPTIONS = 12
+"""Up to this many options, all are run afresh and shown."""
 MOST_RIVALS = 6
 """The options that are run under other assumptions, besides the choice and the reference."""
 
@@ -71,7 +74,12 @@ class Design:
     def _prepare(self, study: Study, quantity: str, limits: Mapping[str, object], draws: int) -> None:
         self._options = Options(study)
         design = self._options.design
-        days = max(float(scenario.values[DAYS]) for scenario in design.scenarios)
+        days, *other_periods = sorted({float(scenario.values[DAYS]) for scenario in design.scenarios})
+        if other_periods:
+            periods = listed([f"{each:g}" for each in (days, *other_periods)])
+            raise BadInput(
+                "days", periods, "one period for all options, because a shorter one would win by itself"
+            )
         self._goal = Goal.read(quantity, limits, days, design.own_outcomes)
         self._request = Request(
             quantity=quantity,
@@ -90,15 +98,15 @@ class Design:
                 len(SearchFolder(folder).differences(study, self._request)) if has_search(folder) else np.inf
             )
 
-        return last_folder(study.model_copy(update={"name": NAME}), study.seed or 0, distance=distance)
+        return last_folder(study.model_copy(update={"name": DESIGN}), study.seed or 0, distance=distance)
 
     @contextmanager
     def claiming_folder(self) -> Iterator[Path]:
         """Yield the results folder, after checking that it is new or, when resuming, that of a design."""
-        named = self._options.study.model_copy(update={"name": NAME})
+        named = self._options.study.model_copy(update={"name": DESIGN})
         with claimed_folder(self._execution.out, named, resume=False) as folder:
             check_folder(folder, self._execution.resume)
-            if folder.exists() and is_ours(folder) and not has_search(folder):
+            if folder.exists() and is_ours(folder) and not is_design(folder):
                 raise BadInput(
                     "--out", str(folder), "a new folder or that of a design; this one holds a sweep"
                 )
@@ -131,7 +139,7 @@ class Design:
     def _announce(self, folder: Path) -> None:
         """Say how many runs are left at most, and how long they take."""
         study, count = self._options.study, len(self._options.numbers)
-        reported = min(count, 2 + MOST_STEPS + len(study.varied()) + MOST_CLOSE)
+        reported = min(count, max(FEW_OPTIONS, 2 + MOST_STEPS + len(study.varied()) + MOST_CLOSE))
         under_assumptions = min(count, 2 + MOST_RIVALS) * self._request.draws * PAIRS_PER_SET
         most = most_search_runs(count, study.runs) + (reported + 2) * study.runs + under_assumptions
         if self._execution.progress and not self._folder.has_outcome():
@@ -154,6 +162,8 @@ class Design:
             reported += [each for each in finalists.close_to(choice, small) if each not in reported][
                 :MOST_CLOSE
             ]
+        if len(self._options.numbers) <= FEW_OPTIONS:
+            reported += [each for each in self._options.numbers if each not in reported]
         return reported, Outcome(
             options=len(self._options.numbers),
             runs=self._search_runs,

@@ -78,9 +78,9 @@ def run_part(study: Study, execution: Execution, part: tuple[int, int], limited:
 
 def _refuse_design(execution: Execution) -> None:
     """Raise `BadInput` if the folder is that of a design, whose answer a sweep would replace."""
-    from experiments.storage.folder import has_search
+    from experiments.storage.folder import is_design
 
-    if has_search(Path(str(execution.out))):
+    if is_design(Path(str(execution.out))):
         allowed = "a new folder or that of a sweep; this one holds a design, which `ceasefire design` resumes"
         raise BadInput("--out", str(execution.out), allowed)
 

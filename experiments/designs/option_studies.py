@@ -10,15 +10,13 @@ from environment.support.platforms import shell_join
 from experiments.designs.asked_question import CHOICE, CHOICE_QUESTION
 from experiments.designs.assumption_studies import SEED_OFFSET, studies_over_sets
 from experiments.designs.study import Study, default_question, load_study, parse_study, shipped_studies
-from experiments.designs.study_commands import as_options
+from experiments.designs.study_commands import DESIGN, as_options
 from experiments.designs.study_model import LARGEST_SEED, NO_BASELINE, Figure
 from experiments.sweep import design_of
 
 CHOICES = "choices"
 """The built-in study of the terms that negotiators can write."""
 USUAL_DRAWS = 100
-NAME = "design"
-"""The name of the study of the reported options, and so of the default folder."""
 REFERENCE = 0
 """The option with which the others are compared."""
 
@@ -74,7 +72,7 @@ class Options:
     def study_of(self, options: Iterable[int], **fields: Any) -> Study:
         """Return the study of some options, with other `fields`."""
         points = tuple(self._rows[option] for option in options)
-        return self.study.model_copy(update={"name": NAME, "parameters": {}, "points": points, **fields})
+        return self.study.model_copy(update={"name": DESIGN, "parameters": {}, "points": points, **fields})
 
     def stage_seed(self, number: int) -> int:
         """Return the seed of a stage, counted from 1. It is neither the user's nor that of the sets of assumptions."""

@@ -19,6 +19,8 @@ from experiments.settings.plain_names import plain_framework, with_plain_incenti
 from experiments.settings.what_ifs import MEMBERS
 from experiments.sweep import compare_study
 
+DESIGN = "design"
+"""The name of the study of the options that a design reports, and so of its default folder."""
 FROM_FILE = "ceasefire sweep study.toml --out DIR"
 """The command that repeats a user's own study from its stored file."""
 TYPED_FIELDS = {
@@ -159,7 +161,8 @@ def command_in_folder(study: Study, runs: int, quantity: str = "", baseline: str
     """
     if study.precision or _names_own_agent(study.model_dump()):
         return ""
-    words = ["ceasefire", "sweep", "study.toml", "--out", ".", "--resume", "--runs", str(runs)]
+    out = f"../{DESIGN}-{runs}-runs" if study.name == DESIGN else "."  # a sweep must not replace a choice
+    words = ["ceasefire", "sweep", "study.toml", "--out", out, "--resume", "--runs", str(runs)]
     return shell_join([*words, *_question_options(quantity, baseline)])
 
 

@@ -14,7 +14,7 @@ from typing import Any
 from environment.support.platforms import shell_join
 from experiments.engines import DEFAULT_ENGINE, ENGINES
 from experiments.running.plan import PROVENANCE, STUDY_FILE, library_versions
-from experiments.storage.folder import has_search, part_folders, read_provenance
+from experiments.storage.folder import is_design, part_folders, read_provenance
 from experiments.storage.layout import RUNS, VARIED_FOLDERS, is_derived
 from experiments.storage.old_formats import origin_of
 from experiments.storage.stated_version import stated_version
@@ -65,7 +65,7 @@ def advice_for(folder: Path, damaged: set[str]) -> Advice:
     if not obstacle and {STUDY_FILE, PROVENANCE} <= damaged and any((folder / RUNS).glob("*.parquet")):
         obstacle = f"it cannot be resumed without {STUDY_FILE} or {PROVENANCE}"
     engine = next((name for name, path in ENGINES.items() if path == provenance.get("engine")), None)
-    if engine is None or STUDY_FILE in damaged or folder.name in VARIED_FOLDERS or has_search(folder):
+    if engine is None or STUDY_FILE in damaged or folder.name in VARIED_FOLDERS or is_design(folder):
         return Advice(folder, REPEAT, obstacle)
     options = [] if engine == DEFAULT_ENGINE else ["--engine", engine]
     return Advice(

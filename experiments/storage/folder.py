@@ -6,6 +6,7 @@ import hashlib
 import os
 import re
 import shutil
+from codecs import BOM_UTF8
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from itertools import islice
@@ -26,6 +27,7 @@ from experiments.storage.checksums import (
 )
 from experiments.storage.copied_files import contents, is_system_file
 from experiments.storage.layout import (
+    ANSWER_NUMBERS,
     GOAL,
     LEDGER,
     LEFTOVER,
@@ -152,6 +154,15 @@ def is_ours(folder: Path) -> bool:
     if (folder / PARTS).is_dir() and all(map(_is_part, contents(folder / PARTS))):
         return names - {PARTS} <= (BEGINNING if TEMPORARY in names else {LEASE}) and lease_is_ours(folder)
     return names <= BEGINNING and bool(names & {LEASE, LEDGER, TEMPORARY}) and lease_is_ours(folder)
+
+
+def is_design(folder: Path) -> bool:
+    """Return whether a folder is that of a design, even if it has lost its search: its answer is about options."""
+    answer = folder / ANSWER_NUMBERS
+    if has_search(folder) or not answer.is_file():
+        return has_search(folder)
+    with answer.open("rb") as file:
+        return file.read(32).removeprefix(BOM_UTF8).startswith(b"option,chosen,")
 
 
 def has_search(folder: Path) -> bool:

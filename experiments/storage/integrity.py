@@ -18,7 +18,7 @@ from experiments.running.shards import read_shard
 from experiments.storage.advice import REPEAT, RESTORE, Advice, advice_for
 from experiments.storage.checksums import LedgerEntry, Scan, describe_damage, scan_ledger
 from experiments.storage.copied_files import contents
-from experiments.storage.folder import has_search, is_ours, read_provenance
+from experiments.storage.folder import has_search, is_design, is_ours, read_provenance
 from experiments.storage.layout import (
     ANSWER_FILES,
     CHANGED,
@@ -126,6 +126,9 @@ def inspect_folder(folder: Path, *, further: bool = True) -> Report:
         _check_further(folder, scan.further, report)
     if further and has_search(folder):
         _check_search(folder, report)
+    elif further and is_design(folder):
+        lost = "is missing or has lost its checksums, so the design's limit and choice are unknown"
+        report.faults.append(Fault(f"{SEARCH}/", lost, f"{RESTORE.format(f'{SEARCH}/')}, or {REPEAT}"))
     return report
 
 

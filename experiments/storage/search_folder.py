@@ -92,6 +92,8 @@ class SearchFolder:
         return scan_ledger(self.path).further if (self.path / LEDGER).is_file() else {}
 
     def _fault(self, name: str) -> str | None:
+        if not (self.path / name).exists():
+            return "is missing"
         entry = self._entries().get(name)
         return describe_damage(self.path, entry) if entry else "has no recorded checksum"
 

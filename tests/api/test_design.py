@@ -11,6 +11,7 @@ import pytest
 from matplotlib.figure import Figure
 
 import ceasefire
+from analysis.answers.choice_options import ReportedOptions, Standing
 from analysis.answers.patterns import Pattern
 from analysis.estimation.choice import MOST_CLOSE, MOST_STEPS, most_search_runs
 from ceasefire import BadInput, CeasefireError
@@ -95,6 +96,51 @@ def test_the_choice_its_frontier_and_its_terms_have_the_true_numbers():
     assert not says(result, "looser limit") and not says(result, "consent")
 
 
+@pytest.mark.parametrize("seed", range(3))
+def test_a_few_options_are_all_shown_under_their_names_and_the_result_names_the_choice(seed):
+    rng = np.random.default_rng(seed)
+    values = rng.permutation([0.05, 0.2, 0.41, 0.6, 0.9])
+    options = {f"offer {value}": {"reliability": float(value)} for value in values}
+    result = invented({"named": {"offer": options | {"a copy": {"reliability": 0.2}}}}, runs=80)
+    labels = [row[0] for row in result.answer().rows]
+    assert labels[0].startswith(f"A: offer {values[0]}")
+    assert sorted(label[3:].partition(" (")[0] for label in labels) == sorted(options)
+    assert "offer 0.6" in result.finding() and "The table shows" not in str(result)
+    assert says(result, "the same as an earlier one are left out (1 of 6)")
+
+
+def test_the_choice_is_marked_like_any_option_that_may_be_over_the_limit(monkeypatch):
+    monkeypatch.setattr(ReportedOptions, "standing", lambda *_: Standing.UNCLEAR)
+    result = invented({"reliability": [0.41, 0.2, 0.6]}, runs=80)
+    assert result.finding().startswith("Changing the partners' reliability from 41% to 60% (")
+    assert result.answer().rows[-1][0].endswith("(chosen; may be over the limit)")
+
+
+def test_another_answer_about_the_options_says_that_it_ignores_the_limit():
+    result = invented(runs=80)
+    assert "at most 5%" in " ".join(result.about("cost").answer().warnings) and not result.answer().warnings
+
+
+@pytest.mark.parametrize("limit", [0.05, 0.001], ids=["a choice", "no choice"])
+def test_a_lost_search_is_named_and_resuming_repeats_it(limit):
+    before = str(invented(out="out", runs=80, limit={"war_risk": limit}))
+    shutil.rmtree("out/search")
+    done = command("verify", "out")
+    assert done.exit_code == 1 and "search/: is missing" in done.stdout
+    with pytest.raises(CeasefireError, match=r"search.* is missing.*--resume"):
+        ceasefire.load("out")
+    assert command("report", "out").exit_code == 1
+    assert str(invented(out="out", runs=80, limit={"war_risk": limit}, resume=True)) == before
+    assert command("verify", "out").exit_code == 0
+
+
+def test_a_chart_that_fails_loses_no_answer(monkeypatch, capsys):
+    monkeypatch.setattr("analysis.results.plots.choice_chart.place_labels", lambda *_: 1 / 0)
+    result = invented(out="out", runs=80, figures=True)
+    assert "could not be drawn" in capsys.readouterr().err
+    assert str(ceasefire.load("out")) == str(result) and Path("out/answer.md").is_file()
+
+
 def test_the_chart_has_the_numbers_of_the_table_and_the_limit():
     result = invented()
     axes = result.plot(Figure().subplots())
@@ -124,6 +170,9 @@ def test_a_search_of_many_options_finds_the_best():
     result = invented({"reliability": np.arange(1, 21) / 20}, limit={"war_risk": 0.0433}, runs=200, out="out")
     assert result.settings == {"reliability": 0.6}  # 4.15%, and the next has 4.36%
     assert pd.read_parquet("out/search/search-1.parquet")["option"].nunique() == 20
+    assert says(
+        result, f"The table shows {len(result.answer().rows)} of the 20 options: the first, the choice,"
+    )
     assert [path.name for path in Path("out/search").iterdir() if path.is_dir()] == [".tmp"]
 
 
@@ -316,6 +365,7 @@ def test_no_other_question_and_no_sweep_changes_a_folder():
         ({"study": {"talks.pressure": [0, 0.2]}}, "^study: .*talks"),
         ({"study": {"sample": {"method": "posterior", "size": 4}}}, "^study: .*a sample"),
         ({"study": {"troops": [10_000, -1]}}, "troops"),
+        ({"study": {"named": {"x": {"long": {}, "short": {"days": 30}}}}}, "days: .*one period"),
         ({"reliabilty": 0.5}, "^reliabilty: .*did you mean 'reliability'"),
     ],
 )

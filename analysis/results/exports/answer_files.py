@@ -22,6 +22,7 @@ from analysis.results.exports.runs_file import (
 from analysis.results.range_results import ranged_points
 from analysis.results.result import Result
 from analysis.results.study_results import Results
+from environment.errors import notice
 from environment.support.formatting import listed
 from experiments.storage.checksums import read_ledger
 from experiments.storage.finishing import replace_answer
@@ -85,7 +86,10 @@ def store_answer(folder: Path, result: Result, figures: bool = True) -> None:
         folder_files.add(f"{SEARCH}/")
     chart = {}
     if figures and not (isinstance(result, Results) and not result.table.points):
-        [chart[CHART]] = result.figure_files(["png"]).values()
+        try:
+            [chart[CHART]] = result.figure_files(["png"]).values()
+        except Exception as error:  # noqa: BLE001 - whatever stops a chart must not lose the answer
+            notice(f"the chart could not be drawn, so the answer is stored without it ({error!r})")
     files = answer_files(result, CHART if chart else "", runs_behind(folder, result), folder_files)
     replace_answer(folder, chart | files)
 

@@ -10,6 +10,7 @@ import numpy as np
 from analysis.answers.choice_options import ReportedOptions, bound_words
 from analysis.charts.axes import axes_or_new
 from analysis.charts.colours import GREEN, GREY, Colour
+from analysis.charts.frame import plain
 from analysis.charts.heading import add_heading
 from analysis.charts.labels import place_labels
 from analysis.estimation.estimates import Estimate
@@ -30,7 +31,7 @@ def plot_choice(options: ReportedOptions, finding: str, notes: Sequence[str], ax
     limit = options.goal.limits[0]
     across, upwards = options.risks(limit).measure.for_chart, options.gains.measure.for_chart
     places: dict[int, tuple[float, float]] = {}
-    for point in options.frontier:
+    for point in sorted(options.shown, key=lambda point: limit.excess(options.risk(limit, point).value)):
         risk, gain = options.risk(limit, point).times(across.scale), options.gain(point).times(upwards.scale)
         if risk.is_known and gain.is_known:
             places[point] = risk.value, gain.value
@@ -43,11 +44,11 @@ def plot_choice(options: ReportedOptions, finding: str, notes: Sequence[str], ax
     if across.starts_at_zero:
         left, right = axes.get_xlim()
         axes.set_xlim(left=max(left, -EDGE * right))
-    axes.set(xlabel=across.axis, ylabel=filled(upwards.axis, AXIS_LETTERS))
+    axes.set(xlabel=plain(across.axis), ylabel=plain(filled(upwards.axis, AXIS_LETTERS)))
     if finding:
         add_heading(axes, finding, notes)
 
-    labels = [filled(_label(options, point), LABEL_LETTERS) for point in places]
+    labels = [plain(filled(_label(options, point), LABEL_LETTERS)) for point in places]
     place_labels(axes, markers, labels, markers)
     return axes
 

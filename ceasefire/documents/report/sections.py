@@ -28,7 +28,7 @@ from analysis.wording.named_numbers import NamedEstimate
 from ceasefire.documents.report.number_names import named_numbers
 from environment.errors import BadInput, CeasefireError
 from experiments.designs.study import Study
-from experiments.storage.folder import has_search
+from experiments.storage.folder import is_design
 
 ESTIMATES, RANGES, EFFECT, ENDINGS = "estimates", "ranges", "effect", "endings"
 QUESTIONS: dict[str, dict[str, str | list[str]]] = {
@@ -99,7 +99,7 @@ def folder_result(stored: ResultsFolder) -> Result | None:
         return TalksResults.from_folder(stored)
     if stored.sampled:
         return None if stored.missing else SampledResults.from_folder(stored)
-    if has_search(stored.folder) and not stored.missing:
+    if is_design(stored.folder) and not stored.missing:
         return DesignResult.from_folder(stored)
     results = Results.from_folder(stored)
     return stored_explanation(results) or stored_changes(results, partial=True) or results
