@@ -64,7 +64,7 @@ def refused_lines(setting: Setting) -> list[RedLine]:
 
 def guarantee_notes(cases: Sequence[NamedTalks]) -> list[str]:
     """Return what the talks of some cases remove from their guarantees, and what they assume about them."""
-    notes = [*_deadlock_notes(cases), *_troop_notes(cases), *stake_notes(cases)]
+    notes: list[str] = [*_deadlock_notes(cases), *_troop_notes(cases), *stake_notes(cases)]
     for case in cases:
         notes += clause_notes(case)
     return list(dict.fromkeys(notes))

@@ -189,7 +189,7 @@ def one_of(field: str, given: object, names: list[str] | tuple[str, ...]) -> str
 def setting_of(firm: bool, model_version: int) -> Setting:
     """Return the talks over the `ISSUES` under a model version, with a firm or a flexible Russia."""
     settings = {"talks.on_the_table": " ".join(ISSUES), earlier_versions.KEY: model_version}
-    return resolve_talks(settings=settings if firm else settings | FLEXIBLE)
+    return resolve_talks(settings=settings if firm else {**settings, **FLEXIBLE})
 
 
 def values_file(model_version: int) -> Path:

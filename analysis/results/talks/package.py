@@ -124,7 +124,9 @@ class PackageResults(PackageFacts, Result):
         from analysis.charts.case_chart import plot_cases
 
         words = PackageExhibit(self)
-        sides = [Colour.UKRAINE if side == "Ukraine" else Colour.RUSSIA for side in self.acceptance]
+        sides: list[str] = [
+            Colour.UKRAINE if side == "Ukraine" else Colour.RUSSIA for side in self.acceptance
+        ]
         texts = [*map(words.chance_of_signing, self.acceptance)]
         if self.search:
             sides.append(BLACK)
