@@ -11,7 +11,7 @@ import pytest
 from environment.engine.compiler.plain import Whole, divide, seen
 from tests.support import faults
 from tests.support.command_line import python
-from tests.support.configurations import FIRST_OF_14
+from tests.support.configurations import FIRST_OF_14, FIRST_OF_15
 
 TRANSCRIPTS = """
 import sys
@@ -80,6 +80,8 @@ COVERING = (
     FIRST_OF_14 + 212,  # Ukraine acts beside its partners at one tier
     FIRST_OF_14 + 292,  # a foreseen US signature, and doubt about a breach
     FIRST_OF_14 + 556,
+    FIRST_OF_15 + 44,  # with the next: a later war, a force on the line and repeated breaches
+    FIRST_OF_15 + 164,
 )
 """Configurations that together call every other compiled function. Add one if a new function is not reached."""
 
