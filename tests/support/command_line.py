@@ -58,6 +58,12 @@ def table_in(text: str, first_heading: str) -> dict[str, dict[str, str]]:
     lines = block.splitlines()
     starts = [found.start() for found in re.finditer(r"(?:^|(?<=  ))\S", lines[0])]
     spans = list(zip(starts, [*starts[1:], None], strict=True))
-    upper, lower, *rows = ([line[start:end].strip() for start, end in spans] for line in lines)
+    upper, lower, *body = ([line[start:end].strip() for start, end in spans] for line in lines)
+    rows: list[list[str]] = []
+    for cells in body:
+        if not rows or all(cells[:2]):
+            rows.append(cells)
+        else:  # wrapped cells continue
+            rows[-1] = [f"{start} {rest}".strip() for start, rest in zip(rows[-1], cells, strict=True)]
     headings = [f"{one} {other}".strip() for one, other in zip(upper, lower, strict=True)]
     return {row[0]: dict(zip(headings, row, strict=True)) for row in rows}
