@@ -125,7 +125,7 @@ def _documents(
     stored: ResultsFolder, text: Content, sections: Sequence[Section], further: Mapping[str, pd.DataFrame]
 ) -> dict[str, bytes]:
     """Return the page, the PDF, the figures and the tables of a report, by name."""
-    files = {}
+    files: dict[str, bytes] = {}
     for section in if_long(
         sections, "writing sections", "section", many=1 if len(stored.groups) >= MANY else MANY
     ):

@@ -16,6 +16,8 @@ BARE = "-tabular"
 """The file-name suffix of a LaTeX table without a caption or label."""
 FLOAT_ROWS = 16
 """The rows of one float, which fit a page even if their labels take two lines."""
+LONGEST_NUMBER = 36
+"""The letters of the longest difference with its interval and its verdict."""
 CYRILLIC = re.compile(r"[\u0400-\u04ff]")
 SIZES = {"small": 68, "footnotesize": 76, "scriptsize": 86}
 """The letters in a row that fit the text of the class ``article``, by size of type."""
@@ -24,7 +26,7 @@ SIZES = {"small": 68, "footnotesize": 76, "scriptsize": 86}
 def table_files(section: Section, study: str) -> dict[str, bytes]:
     """Return a section's tables in every format, by the ending of their file names."""
     files = exported(section.frame) | {".csv": signed_csv(section.frame)}
-    tables = [text_table(heads, "lr"[: len(heads)], rows) for heads, *rows in section.exhibit.tables]
+    tables = [_aligned(heads, rows) for heads, *rows in section.exhibit.tables]
     if tables:
         texts = {
             ".tex": latex_floats(section.exhibit, section.name, study),
@@ -49,9 +51,16 @@ def latex_floats(exhibit: Exhibit, name: str, study: str) -> str:
     return _with_packages("".join(floats))
 
 
+def _aligned(heads: Sequence[str], rows: Sequence[Sequence[str]]) -> Table:
+    """Return a table with its numbers to the right. Labels and long texts go to the left, where they wrap."""
+    _, *columns = zip(*rows, strict=True)
+    sides = ("l" if max(map(len, cells)) > LONGEST_NUMBER else "r" for cells in columns)
+    return text_table(heads, "".join(["l", *sides]), rows)
+
+
 def _fitted(heads: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
     """Return a ``tabular`` in a size that fits the text of the class ``article``."""
-    table = text_table(heads, "lr"[: len(heads)], rows)
+    table = _aligned(heads, rows)
     size = next((size for size, letters in SIZES.items() if table.letters <= letters), "tiny")
     return f"\\{size}\\setlength{{\\tabcolsep}}{{3pt}}\n{table.narrow_tabular()}"
 
