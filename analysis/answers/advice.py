@@ -35,7 +35,7 @@ def advice_notes(
     facts = experiment.facts
     if any(Note.of(note).topic == SHORT_PERIOD for note in facts.caveats):
         return []
-    if facts.study.sample or facts.sampled:
+    if facts.study.sample or facts.is_pooled:
         return [Note("To decide, repeat the study with a larger sample.", topic=ADVICE)]
     runs = min(len(point.arms[OWN]) for point in facts.table.points.values())
     most_runs = MOST_RUNS[facts.study.kind]

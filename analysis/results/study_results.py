@@ -835,7 +835,15 @@ class Results(ExperimentResults):
         if study.figure.ranking and 0 in table.points and len(table.points) > 1:
             return Ranking(study, table, self._first_values, sets_noun, failed=self.failed)
         sampled = self.source.study if self._sampling_method == HYPERCUBE else None
-        return MainTable(study, table, self._first_values, sets_noun, failed=self.failed, sampled=sampled)
+        return MainTable(
+            study,
+            table,
+            self._first_values,
+            sets_noun,
+            failed=self.failed,
+            sampled=sampled,
+            is_pooled=bool(self._sampling_method),
+        )
 
     @cached_property
     def primary(self) -> pd.DataFrame:

@@ -26,6 +26,7 @@ KINDS = {
     "threshold": (f"{GRID}target.survival = 0.9", "sweep study.toml"),
     "why": ("", "sweep --vary reliability=0,1 --quantity cost"),
     "sample": (SAMPLE, "sweep study.toml"),
+    "posterior": ('sample = { method = "posterior", size = 4 }', "sweep study.toml"),
     "design": ("", "design --vary troops=10000,60000 --limit war_risk=50% --draws 0"),
     "talks": ("", "sweep --vary talks.pressure=0,0.1"),
 }
@@ -45,7 +46,7 @@ def quickly(tmp_path, monkeypatch):
 def test_the_commands_that_an_answer_advises_run(kind):
     study, command = KINDS[kind]
     Path("study.toml").write_text(study, "utf-8")
-    size = ["--runs", "8"] if kind in ("talks", "sample") else ["--runs", "40", "--days", "60"]
+    size = ["--runs", "8"] if kind in ("talks", "sample", "posterior") else ["--runs", "40", "--days", "60"]
     texts, folder = [printed(*command.split(), *size, "--workers", "1", "--out", "runs")], Path("runs")
     if kind == "why":
         texts = [printed("effects", "runs", "--why", "--runs", "8", "--workers", "1")]
