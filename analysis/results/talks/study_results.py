@@ -264,7 +264,7 @@ class TalksResults(ExperimentResults):
             if unit == PERCENT:
                 yield NumberRow(case, quantity, PERCENT, estimate, key=name)
             else:
-                yield NumberRow(case, quantity, POINTS, estimate, MONITORING_ONLY, key=name)
+                yield NumberRow(case, quantity, POINTS, estimate, "talks without any guarantee", key=name)
         yield from answer.numbers()
 
     def _usual_plot(self, ax: Axes | None) -> Axes:
