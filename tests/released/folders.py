@@ -4,15 +4,20 @@ import hashlib
 import tarfile
 from pathlib import Path
 
+import pyarrow as pa
+
 from tests.support.small_sweep import run_here
 
 SMALL = {"workers": 1, "figures": False, "progress": False}
+OURS, THEIRS = (f"parquet-cpp-arrow version {version}".encode() for version in (pa.cpp_version, "26.0.1"))
 
 
 def checksums(name):
+    """Return the checksums that the shards would have if they named the releases' version of pyarrow as their writer."""
     shards = (path for path in Path(name).rglob("*.parquet") if path.parent.name in ("runs", "baselines"))
     return {
-        path.relative_to(name).as_posix(): hashlib.sha256(path.read_bytes()).hexdigest() for path in shards
+        path.relative_to(name).as_posix(): hashlib.sha256(path.read_bytes().replace(OURS, THEIRS)).hexdigest()
+        for path in shards
     }
 
 
