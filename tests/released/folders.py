@@ -13,7 +13,7 @@ OURS, THEIRS = (f"parquet-cpp-arrow version {version}".encode() for version in (
 
 
 def checksums(name):
-    """Return the checksums that the shards would have if they named the releases' version of pyarrow as their writer."""
+    """Return the checksums that the shards would have if they named the releases' pyarrow as their writer."""
     shards = (path for path in Path(name).rglob("*.parquet") if path.parent.name in ("runs", "baselines"))
     return {
         path.relative_to(name).as_posix(): hashlib.sha256(path.read_bytes().replace(OURS, THEIRS)).hexdigest()
