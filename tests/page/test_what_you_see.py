@@ -97,6 +97,21 @@ def test_a_folder_that_has_changed_is_read_again_before_anything_is_downloaded(o
     assert downloaded(page, "This answer (CSV)").decode() == answer_tables(ceasefire.load(folder))["numbers"]
 
 
+@pytest.mark.long
+def test_talks_about_an_own_guarantee_are_shown_as_in_the_terminal(opener, served, folder):
+    draft = ceasefire.Framework.load("plan").replace(name="ours", title="Our draft", tier_3=None)
+    small = {"talks.on_the_table": "line deployment", "talks.hypotheses": 8, "worth.runs": 4}
+    options = {"runs": 8, "workers": 1, "figures": False, "quantity": "lasting_agreement"}
+    with rendering_nothing():
+        results = ceasefire.compare("snapback", draft, out=folder, **options, **small)
+    page = opener(f"{served.address}#folder=growing")
+    shown = one_line(page.inner_text("#folder-answer .exhibit"))
+    assert shown == boxed_text(results.displayed())
+    assert "Our draft" in shown and "Ukraine alone" in shown
+    assert page.evaluate("() => document.documentElement.scrollWidth <= innerWidth")
+    assert box_texts(read_memo(downloaded(page, "Memo (Word)"))) == [shown]
+
+
 def test_a_downloaded_plan_names_each_change_and_no_other(opener, served):
     def plan():
         text = downloaded(page, "Download your plan").decode()
