@@ -42,7 +42,7 @@ if TYPE_CHECKING:
 
     from analysis.estimation.arms import Runs
 
-TITLES = {"collapse": "collapse", "abrogation": "abrogation", DIRECT_WAR: "direct war"}
+TITLES = {"collapse": "collapse", "abrogation": "renunciation", DIRECT_WAR: "direct war"}
 MOST_STEPS = 400
 """Maximum number of time points in a curve, which is more than a figure can resolve."""
 FEWEST_STEPS = 101
