@@ -115,6 +115,7 @@ def test_the_levels_with_fewest_defined_points_are_dropped_until_the_others_matc
     for _ in range(200):
         factorial = Factorial(Layout(factors, dict.fromkeys(places), heads=[]), measure=None)
         known = vars(factorial)["known"] = {place: 1.0 for place in places if random.random() < 0.6}
+        vars(factorial)["periods"] = dict.fromkeys(places)
         others = {level: {second for first, second in known if first == level} for level in range(4)}
         levels = sorted(filter(others.get, others), key=lambda level: len(others[level]))
         while len(levels) > 1 and not (shared := set.intersection(*map(others.get, levels))):

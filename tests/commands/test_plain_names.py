@@ -83,6 +83,7 @@ def test_a_users_framework_keeps_its_title():
 
 def test_the_parts_of_the_arrival_time_have_plain_labels():
     row = {"outcome": "days_survived", "target": 0.5, "at": "", "status": TOO_FEW}
+    subjects = {"days_survived": "days in force"}
     for part in ("mean", "minimum"):
-        sentence = reach_sentence(row | {"parameter": f"response.preagreed_{part}_hours"})
+        sentence = reach_sentence(subjects, row | {"parameter": f"response.preagreed_{part}_hours"})
         assert "delay of a pre-agreed response" in sentence and not STORED.findall(sentence)

@@ -103,8 +103,8 @@ def exhibit_with_baseline(unguaranteed):
 
 @pytest.mark.parametrize(("unguaranteed", "moves"), [((40, 5), True), ((5, 40), True), ((5, 5), False)])
 def test_an_answer_says_if_agreement_also_moves_without_a_guarantee(unguaranteed, moves):
-    notes = " ".join(exhibit_with_baseline(unguaranteed).caveats)
-    levels = re.findall(r"With monitoring only\b.* from (\d+)\S* to (\d+)", notes)
+    quoted = exhibit_with_baseline(unguaranteed).paragraph
+    levels = re.findall(r"With monitoring only: [^.]* from (\d+)\S* to (\d+)", quoted)
     assert levels == [tuple(map(str, unguaranteed))] * moves
 
 
