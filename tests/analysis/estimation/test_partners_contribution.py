@@ -218,7 +218,8 @@ def test_changes_to_clauses_horizon_and_incentive_are_described_correctly(tmp_pa
     )
     words = [word for change in changes for word in ("--change", change)]
     text = " ".join(printed("compare", "multi-tier", "--runs", "4", *SHORT, *words, cwd=tmp_path).split())
-    assert "Changing 4 settings" in text and "new value: 80%" in text
+    assert "different periods (30 days; 60 days)" in text and "Changing 4 settings" not in text
+    assert "by 4 settings" in text and "new value: 80%" in text
     assert (
         "simulated period, new value: 30 days (old: 60 days)" in text and "new value: low (old: high)" in text
     )
