@@ -7,7 +7,6 @@ import re
 from collections import Counter
 from typing import TYPE_CHECKING, NamedTuple
 
-from analysis.estimation.vocabulary import quantity_of_column
 from analysis.wording.setting_words import setting_label, value_words
 from environment.frameworks.names import PLAN
 from environment.support.formatting import fixed
@@ -93,6 +92,10 @@ ZERO_BASELINE = "its mean with monitoring only is not above zero"
 
 def total_warning(outcome: str) -> str:
     """Return the sentence that must accompany an effect on a total per run; empty for any other outcome."""
+    from analysis.estimation.vocabulary import (
+        quantity_of_column,
+    )  # imports pandas, which one run does not need
+
     if not TOTALS.fullmatch(outcome):
         return ""
     subject = outcome_subject(outcome)

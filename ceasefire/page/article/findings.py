@@ -6,7 +6,7 @@ import csv
 from pathlib import Path
 from typing import Any
 
-from analysis.estimation.quantities import ONE_YEAR_SURVIVAL
+from analysis.estimation.quantity_names import KEYS
 from analysis.estimation.reported import ROW_COLUMNS, Estimate
 from analysis.estimation.verdicts import SMALL_SHARE
 from analysis.wording.phrases import trend
@@ -14,6 +14,7 @@ from ceasefire.page.article.texts import rate_clause
 from environment.frameworks.names import PLAN, UKRAINE_ACTS
 
 ALONE = "Ukraine alone"
+SURVIVAL = KEYS["one_year_survival"]
 VIOLATIONS = {
     "attacks": "major attacks",
     "lesser": "lesser violations",
@@ -74,16 +75,16 @@ def findings(folder: Path) -> dict[str, Any]:
         "violations": {key: _violation(violations, key) for key in VIOLATIONS},
         "parts": {
             label: parts.estimate(
-                ONE_YEAR_SURVIVAL, baseline=ALONE, response_to_breaches=response, help_in_an_open_war=aid
+                SURVIVAL, baseline=ALONE, response_to_breaches=response, help_in_an_open_war=aid
             )
             for label, (response, aid) in PARTS.items()
         },
         "slow": [
-            help_in_war.estimate(ONE_YEAR_SURVIVAL, baseline=ALONE, case="slow", help=aid)
+            help_in_war.estimate(SURVIVAL, baseline=ALONE, case="slow", help=aid)
             for aid in ("with", "without")
         ],
         "committed": [
-            help_in_war.estimate(ONE_YEAR_SURVIVAL, is_versus=True, case="committed", help=aid)
+            help_in_war.estimate(SURVIVAL, is_versus=True, case="committed", help=aid)
             for aid in ("with", "without")
         ],
         "monitoring": [
@@ -92,9 +93,7 @@ def findings(folder: Path) -> dict[str, Any]:
         ],
         "monitored_survival": [_monitored_survival(monitoring, name) for name in MONITORING_CASES],
         "arming": _arming(arming),
-        "line_in_place": {
-            key: treaty.estimate(key, case="line-in-place") for key in (ONE_YEAR_SURVIVAL, "war")
-        },
+        "line_in_place": {key: treaty.estimate(key, case="line-in-place") for key in (SURVIVAL, "war")},
     }
 
 
@@ -130,9 +129,7 @@ def _violation(table: CommittedTable, key: str) -> dict[str, Any]:
 
 def _monitored_survival(table: CommittedTable, arrangement: str) -> dict[str, Any]:
     """Return the change in survival if an arrangement replaces the plan's commission, and the verdict on it."""
-    change = table.estimate(
-        ONE_YEAR_SURVIVAL, is_versus=True, arrangement=arrangement, assumptions="defaults"
-    )
+    change = table.estimate(SURVIVAL, is_versus=True, arrangement=arrangement, assumptions="defaults")
     return {"change": change, "clause": trend("survival", change, SMALL_SHARE)}
 
 
@@ -140,7 +137,7 @@ def _arming(table: CommittedTable) -> dict[str, Any]:
     """Return the simulated values of ``war_denial`` around the break-even value, and survival at the higher one."""
     shares = table.levels("war_denial")
     alone, plan = (
-        [table.estimate(ONE_YEAR_SURVIVAL, framework=name, war_denial=share) for share in shares]
+        [table.estimate(SURVIVAL, framework=name, war_denial=share) for share in shares]
         for name in (UKRAINE_ACTS, PLAN)
     )
     first = next(k for k, each in enumerate(alone) if each.value >= plan[0].value)

@@ -6,9 +6,8 @@ import math
 from pathlib import Path
 from typing import Any
 
-from analysis.estimation.quantities import ONE_YEAR_SURVIVAL
 from analysis.estimation.reported import Estimate
-from ceasefire.page.article.findings import ALONE, CommittedTable
+from ceasefire.page.article.findings import ALONE, SURVIVAL, CommittedTable
 from environment.parameters import defaults
 
 LATE_HOURS = 72
@@ -33,13 +32,13 @@ def reliability_curve(folder: Path) -> dict[str, Any]:
     levels = table.levels("reliability")
     survival, war = (
         {float(level): table.estimate(key, reliability=level) for level in levels}
-        for key in (ONE_YEAR_SURVIVAL, "war")
+        for key in (SURVIVAL, "war")
     )
     columns = [*INTERVAL_COLUMNS, "direct_war", *(f"direct_war_{name}" for name in INTERVAL_COLUMNS)]
     return {
         "survival": survival,
         "war": war,
-        "alone": table.estimate(ONE_YEAR_SURVIVAL, reliability=levels[0], under=ALONE),
+        "alone": table.estimate(SURVIVAL, reliability=levels[0], under=ALONE),
         "ticks": range(10 * math.floor(10 * min(each.low for each in survival.values())), 101, 10),
         "rows": [
             ["reliability", "survival", *columns],
@@ -60,7 +59,7 @@ def deterrence_curves(folder: Path) -> dict[str, Any]:
         for level in table.levels("reliability"):
             change, contribution = (
                 table.estimate(key, baseline=ALONE, arrival_hours=hours, reliability=level)
-                for key in ("attacks-change", ONE_YEAR_SURVIVAL)
+                for key in ("attacks-change", SURVIVAL)
             )
             fall = Estimate(-change.value, -change.high, -change.low)
             falls.setdefault(float(level), {})[float(hours)] = fall
