@@ -209,7 +209,7 @@ def test_a_group_or_a_misspelt_state_gets_advice(key, advice):
         (lambda: run(runs=10), "runs", None),
         (lambda: run(verification_success=1), "verification_success", "verification.success"),
         (lambda: brief(scenario="minsk"), "scenario", None),
-        (lambda: talks(framework="ad-hoc"), "framework", None),
+        (lambda: talks(framework="adhoc"), "framework", "ad-hoc"),
         (lambda: Game("usa", framework="multitier"), "framework", "multi-tier"),
         (lambda: CeasefireModel(hours_per_step=0), "hours_per_step", None),
         (lambda: compare_events("a.csv", "2025-06-15", workers=2, mapped=list), "mapped", None),

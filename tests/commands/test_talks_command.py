@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from pathlib import Path
 
 import numpy as np
@@ -190,7 +191,7 @@ def swept(tmp_path_factory):
         "sweep", str(tiny(place)), "--out", str(place / "one"), "--workers", "1", "--all", cwd=place
     )
     assert done.exit_code == 0, done.stderr
-    assert "Terms on the table" in done.stdout and "share that agrees" in done.stdout
+    assert re.search(r"share that agrees(?s:.*)^a 15-year guarantee +\d", done.stdout, re.MULTILINE)
     return place / "one"
 
 
