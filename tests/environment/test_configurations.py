@@ -29,7 +29,7 @@ FIRST = range(0, COUNT, MEMBERS)
 @pytest.fixture(scope="module")
 def drawn():
     of_14 = [FIRST_OF_14 + number for number in FIRST]
-    of_15 = [FIRST_OF_15 + number for number in FIRST[:100]]
+    of_15 = [FIRST_OF_15 + number for number in FIRST]
     return [configuration(number) for number in (*FIRST, *WITH_REPUTATION[::MEMBERS], *of_14, *of_15)]
 
 
