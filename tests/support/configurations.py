@@ -477,7 +477,7 @@ def _resolved(index: int) -> Scenario:
 def chosen_values(given: Configuration) -> dict[str, Any]:
     """Return every value that a configuration sets, by dotted key."""
     clauses = {f"framework.{k}": v for k, v in (given.clauses or {}).items()}
-    return dict(given.settings) | clauses | {"scenario.days": given.days}
+    return clauses | dict(given.settings) | {"scenario.days": given.days}
 
 
 def wanted_values() -> Iterable[tuple[str, Any]]:
