@@ -25,6 +25,7 @@ from experiments.storage.folder import check_folder, store_file
 from experiments.storage.integrity import inspect_folder
 from experiments.sweep import run_sweep
 from experiments.versioning.identity import SEMANTICS
+from tests.released.folders import checksums
 from tests.support.command_line import ceasefire, printed
 from tests.support.small_sweep import run_here, sweep
 from tests.support.stored_sweeps import digests
@@ -297,7 +298,7 @@ def test_the_advice_repairs_the_latest_released_folder(tmp_path):
     last_shard(folder).write_bytes(b"damaged")
     follow(inspect_folder(folder).faults[0].do, folder, backup)
     printed("verify", str(folder))
-    assert digests(folder / "runs") == digests(backup / "runs")
+    assert checksums(folder) == checksums(backup)
 
 
 @pytest.mark.slow
