@@ -17,7 +17,9 @@ def sweep_with_error(monkeypatch):
 
     def sweep(folder, error, resume=False):
         def find_with_error(key):
-            lasting, rates, outcomes = find(key)
+            if (found := find(key)) is None:  # not precomputed
+                return None
+            lasting, rates, outcomes = found
             return lasting, rates, outcomes * (1 + error)
 
         monkeypatch.setattr(shipped, "find", find_with_error)
