@@ -835,7 +835,7 @@ def test_an_unknown_name_stops_the_build_with_the_nearest(results, tmp_path):
 
 
 def test_calculations_name_modules_and_functions_that_exist():
-    texts = [text for columns in CALCULATIONS.values() for text in columns.values()]
+    texts = CALCULATIONS.values()
     assert [*map(resolve_name, re.findall(r"\banalysis(?:\.\w+)+", " ".join(texts)))]
 
 
