@@ -8,6 +8,7 @@ import base64
 import io
 import re
 from dataclasses import replace
+from itertools import combinations
 from typing import get_args
 
 import pandas as pd
@@ -43,7 +44,13 @@ def shown_by(result):
     text = str(result)
     for table, lines in zip(answer.tables, reading.printed_tables(text), strict=True):
         for row in table[1:]:
-            assert [cell.split("\n")[0] for cell in row if cell] in lines
+            label, *numbers = (cell.split("\n")[0] for cell in row if cell)
+            printed_labels = (  # a long label continues on the next lines
+                " ".join(line[0] for line in lines[start:end])
+                for start, end in combinations(range(len(lines) + 1), 2)
+                if lines[start][1:] == numbers
+            )
+            assert label in printed_labels
     workbook = pd.ExcelFile(io.BytesIO(answer_file(result, ".xlsx")), engine="calamine")
     axes = result.plot(Figure(layout="constrained").subplots())
     return {

@@ -22,6 +22,8 @@ HOURS = {"parameters": {"arrival_hours": [12, 72]}}
         ("from 74% to 68%, about 5 points", ["5 points"]),
         ("from 74% to 68% (-6 points; 95% Monte Carlo interval -7 to -4)", []),
         ("changes by less than one percentage point (74% and 75%)", ["less than one percentage point"]),
+        ("changes by less than one point (74% and 75% after rounding)", []),
+        ("changes by less than one point (74% and 76% after rounding)", ["less than one point"]),
         ("falls by 34%, from 1.4 to 0.9 a year", ["by 34%"]),
         ("74% and 68%; a loss of 3 to 8 points is possible", []),
     ],

@@ -30,7 +30,8 @@ def contradictions(text: str) -> list[str]:
     found = []
     for stated in re.finditer(rf"(less than )?[-+−]?\b({NUMBER}|one) (?:percentage )?points?", text):
         size = 1 if stated[2] == "one" else float(stated[2])
-        if gaps and not (min(gaps) < size if stated[1] else size in gaps):
+        is_rounded_apart = stated[1] and size in gaps and "after rounding" in text
+        if gaps and not is_rounded_apart and not (min(gaps) < size if stated[1] else size in gaps):
             found.append(stated[0])
     stated, ends = re.search(rf"by ({NUMBER})%", text), re.search(rf"from ({NUMBER})%? to ({NUMBER})", text)
     if stated and ends and not text[ends.end() :].startswith(" hours"):
