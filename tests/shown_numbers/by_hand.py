@@ -14,6 +14,7 @@ from tests.shown_numbers.reading import MINUS_REFERENCE
 
 QUANTITIES = {  # the words and keys of each quantity; the first that matches counts
     "threshold": "^threshold",
+    "leaves_donetsk": "leaves_donetsk|ukraine leaves",
     "agreed_line_withdrawal": "agreed_line_withdrawal|cession",
     "agreed_line_zone": "agreed_line_zone|demilitarised",
     "agreed_line_current": "agreed_line_current|line of contact|contact line",
@@ -22,7 +23,7 @@ QUANTITIES = {  # the words and keys of each quantity; the first that matches co
     "no_agreement": "no_agreement|no deal",
     "accepts_russia_with_response": "accepts_russia|russia accepts",
     "accepts_ukraine_with_response": "accepts_ukraine|ukraine accepts",
-    "agreed": r"^agreed|that agree|an agreement|chance of a deal|any deal|due to guarantees",
+    "agreed": r"^agreed|^signed$|that agree|an agreement|chance of a deal|any deal|due to guarantees",
     "talks_days": "talks_days|length of the talks",
     "war_risk": "direct war|war_risk",
     "major_attacks": "major.attacks",
@@ -46,6 +47,7 @@ OPTIONS = {
     **{f"agreed_line_{name}": ("agreed_line", name) for name in ("withdrawal", "zone", "current")},
     **{f"agreed_army_{name}": ("agreed_army", name) for name in ("600", "800")},
     "no_agreement": ("agreed_line", ""),
+    "leaves_donetsk": ("agreed_line", ["withdrawal", "zone"]),
 }
 """The column and the value that each share of the terms counts."""
 BASELINES = {"monitoring.only": 0.0, "ukraine.alone": 1.0}
@@ -200,7 +202,7 @@ def _has_option(quantity, case_strength):
     """Return 1 for each luck with which talks end on an option."""
     column, option = OPTIONS[quantity]
     lucks = (2 * np.arange(LUCKS) + 1) / LUCKS - 1
-    return 1.0 * (terms(case_strength, lucks)[column] == option)
+    return 1.0 * np.isin(terms(case_strength, lucks)[column], option)
 
 
 def _mean(quantity, strengths):

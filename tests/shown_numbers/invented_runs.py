@@ -61,7 +61,7 @@ def terms(case_strength, luck):
     """Return the options that talks with some lucks agree on, by issue. They are empty without an agreement."""
     rank = (luck + 1) / 2
     line = np.select([rank < 0.05 * (case_strength - 1), rank < 0.35], ["withdrawal", "zone"], "current")
-    army = np.where((rank < 0.2) & (case_strength < 4), "600", "800")
+    army = np.where((rank < 0.2) & (1 < case_strength < 4), "600", "800")
     agrees = rank < agreement(case_strength)
     return {"agreed_line": np.where(agrees, line, ""), "agreed_army": np.where(agrees, army, "")}
 
@@ -110,12 +110,15 @@ def _talks(setting, seed, replications):
     from experiments.talks.outcomes import OUTCOMES  # loads Mesa
 
     case_strength = strength(setting.values["talks.pressure"]) if setting.guarantees else 0.0
+    if setting.guarantee and setting.guarantee.framework.name == "ukraine-acts":
+        case_strength = 1.0
     luck = _luck(replications)
     agrees = (luck + 1) / 2 < agreement(case_strength)
     return {
         **dict.fromkeys([*OUTCOMES, "direct_war"], 0 * luck),
         **{name: level(name, case_strength, luck) for name in LINES if name in OUTCOMES},
         "agreed": agrees,
+        "talks_war_risk": level("war_risk", case_strength, luck) * (case_strength != 1),
         **terms(case_strength, luck),
         "agreed_deployment": np.full(len(luck), ""),
         "talks_ending": np.where(agrees, "agreed", "deadline"),

@@ -8,7 +8,7 @@ import base64
 import io
 import re
 from dataclasses import replace
-from itertools import combinations
+from itertools import chain, combinations
 from typing import get_args
 
 import pandas as pd
@@ -38,19 +38,23 @@ def table_numbers(tables, notes):
     return [number for table in tables for number in reading.in_table(table, reading.flat(notes))]
 
 
+def is_printed(cells, lines):
+    """Return whether one line begins each cell of a row, and the next lines have exactly the remaining words."""
+    words = sorted(" ".join(cells).split())
+    return any(
+        sorted(" ".join(chain(*lines[start:end])).split()) == words
+        for start, end in combinations(range(len(lines) + 1), 2)
+        if len(lines[start]) == len(cells) and all(map(str.startswith, cells, lines[start]))
+    )
+
+
 def shown_by(result):
     """Return the numbers of a result on the routes that need no folder, and the title of its chart."""
     answer = result.displayed()
     text = str(result)
     for table, lines in zip(answer.tables, reading.printed_tables(text), strict=True):
         for row in table[1:]:
-            label, *numbers = (cell.split("\n")[0] for cell in row if cell)
-            printed_labels = (  # a long label continues on the next lines
-                " ".join(line[0] for line in lines[start:end])
-                for start, end in combinations(range(len(lines) + 1), 2)
-                if lines[start][1:] == numbers
-            )
-            assert label in printed_labels
+            assert is_printed([cell.split("\n")[0] for cell in row if cell], lines), row
     workbook = pd.ExcelFile(io.BytesIO(answer_file(result, ".xlsx")), engine="calamine")
     axes = result.plot(Figure(layout="constrained").subplots())
     return {
