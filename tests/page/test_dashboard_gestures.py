@@ -7,6 +7,8 @@ import re
 import pytest
 
 from ceasefire.game.news import when
+from ceasefire.page.dashboard import pictures
+from ceasefire.page.dashboard.breach import open_breaches
 from ceasefire.page.dashboard.model import DashboardModel, current_hour
 from ceasefire.page.mesa import OPENING
 from tests.support.browsers import PATIENCE
@@ -71,6 +73,19 @@ def test_a_double_click_jumps_once_and_the_tiles_show_the_block_of_the_cards(pag
     assert "blocked at tier 3: 35" in page.inner_text(".partners .key")
     assert page.locator(".tile", has_text="blocked at tier 3").count() == 35
     assert "so far" not in page.inner_text(".tiers").lower()
+
+
+@pytest.mark.long
+def test_the_cards_do_not_deny_a_violation_that_is_on_the_map(page, server):
+    model = DashboardModel(**OPENING)
+    visit(page, server.address)
+    while open_breaches(model) or "<circle class=" not in pictures.everybody(model).partition("map-marks")[2]:
+        assert not model.over
+        button(page, "Next event").evaluate("(button) => button.click()")
+        model.run_to_next_event()
+        wait_for_clock(page, model)
+    page.locator(".map-marks circle").first.wait_for()
+    page.get_by_text("No verified breach is open.").wait_for()
 
 
 def test_only_the_end_of_a_drag_or_of_a_held_key_is_a_change(page, server):
