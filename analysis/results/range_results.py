@@ -85,7 +85,6 @@ class RangeResults(Result):
         source: Callable[[], ResultsFolder] | None = None,
         baseline: str = "",
     ) -> None:
-        facts = facts  # the keyword has its released name
         ranges_by_point = ranged_points(facts)
         if not ranges_by_point:
             raise BadInput(

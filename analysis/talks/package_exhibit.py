@@ -115,18 +115,20 @@ class PackageExhibit:
         level = numbers.level(estimate.value)
         return f"{level} ({name}{numbers.span(low, high)})" if low < high else level
 
+    def _chance(self, chance: Estimate, sides: Sequence[str]) -> str:
+        """Return the chance that some sides sign, with its interval. A firm red line leaves no doubt."""
+        is_ruled_out = any(self._facts.refusals[side] for side in sides)
+        return SHARES.level(chance.value) if is_ruled_out else SHARES.with_interval(chance)
+
     def chance_of_signing(self, side: str) -> str:
-        """Return a side's chance of signing with its interval. A firm red line leaves no doubt."""
-        chance = self._facts.acceptance[side]
-        return SHARES.level(chance.value) if self._facts.refusals[side] else SHARES.with_interval(chance)
+        """Return a side's chance of signing with its interval."""
+        return self._chance(self._facts.acceptance[side], [side])
 
     @property
     def both_sign(self) -> str:
         """The chance that both sides sign the best package, with its interval."""
         assert self._facts.search
-        chance = self._facts.search.both_sign
-        is_ruled_out = any(self._facts.refusals[side] for side in SIDES)
-        return SHARES.level(chance.value) if is_ruled_out else SHARES.with_interval(chance)
+        return self._chance(self._facts.search.both_sign, SIDES)
 
     def _blocking(self, side: str) -> str:
         """Return the terms that block a side's signature, in words; empty if it accepts."""

@@ -158,9 +158,11 @@ def is_ours(folder: Path) -> bool:
 
 def is_design(folder: Path) -> bool:
     """Return whether a folder is that of a design, even if it has lost its search: its answer is about options."""
+    if has_search(folder):
+        return True
     answer = folder / ANSWER_NUMBERS
-    if has_search(folder) or not answer.is_file():
-        return has_search(folder)
+    if not answer.is_file():
+        return False
     with answer.open("rb") as file:
         return file.read(32).removeprefix(BOM_UTF8).startswith(b"option,chosen,")
 
