@@ -34,11 +34,12 @@ from experiments.settings.scenario import resolve
 from experiments.talks.additive_outcomes import Extrapolation, Rates, Times, summarise
 from experiments.talks.course import first_talks, unfold
 from experiments.talks.engine import TRUCES
+from experiments.talks.guarantee import RESPONDING
 from experiments.talks.memory import Memory
 from experiments.talks.one_package import draws_of
 from experiments.talks.outcomes import admitted, course_outcomes
 from experiments.talks.run_cache import simulate_runs, with_own_set
-from experiments.talks.setting import RESPONDING, Setting, resolve_talks
+from experiments.talks.setting import Setting, resolve_talks
 from experiments.talks.terms import ceasefire
 from experiments.talks.worth import PackageValues
 
