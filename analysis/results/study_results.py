@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, Self
 import pandas as pd
 
 from analysis.answers.asking.experiment import Experiment
+from analysis.answers.asking.named_case import Case, point_named
 from analysis.answers.asking.replayed import Sources
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.main_table import MainTable
@@ -473,21 +474,21 @@ class Results(ExperimentResults):
 
     @plain_arguments
     def estimate(
-        self, quantity: str, point: int = 0, baseline: str = "", *, versus: int | None = None
+        self, quantity: str, point: Case = 0, baseline: str = "", *, versus: Case | None = None
     ) -> Estimate:
-        """Return one estimate for a design point, or raise an error that says why there is none.
+        """Return one estimate for a case, or raise an error that says why there is none.
 
         Parameters
         ----------
         quantity : str
             A name that `tidy` accepts, such as a key of the column ``quantity`` in `estimates`.
-        point : int, default 0
-            The number of the design point, counted from 0.
+        point : str, dict or int, default 0
+            The case: its label as the answer prints it, the values of its factors, or its number counted from 0.
         baseline : {"", "monitoring only", "Ukraine alone"}, default ""
             The baseline to compare with. The default gives what `tidy` lists.
-        versus : int, optional
-            Another design point, for the paired difference from it. A relative change, such as
-            "major_attacks_change", is then measured from that point.
+        versus : str, dict or int, optional
+            Another case, for the paired difference from it. A dictionary needs only the factors in which it differs
+            from the first case. A relative change, such as "major_attacks_change", is then measured from this case.
 
         Returns
         -------
@@ -502,15 +503,16 @@ class Results(ExperimentResults):
 
         Examples
         --------
-        >>> results.estimate("deep_strikes", point=2).runs
+        >>> results.estimate("deep_strikes", "100%").runs
+        20
+        >>> results.estimate("survival", {"reliability": 1}, versus={"reliability": 0}).runs
         20
         """
-        points = {"point": point}
+        point = point_named(self._cases, "point", point)
+        points = [point]
         if versus is not None:
-            points["versus"] = versus
-        for argument, number in points.items():
-            if whole_number(argument, number) not in range(self.study.size()):
-                raise BadInput(argument, number, f"0 to {self.study.size() - 1}")
+            versus = point_named(self._cases, "versus", versus, like=point)
+            points.append(versus)
         valid_names = vocabulary(
             self.table.survival, self.table.own_outcomes, ranked=bool(self.study.figure.ranking)
         )
@@ -525,7 +527,7 @@ class Results(ExperimentResults):
         is_relative = required_key in RELATIVE_QUANTITIES or baseline == FIRST_CASE
         if versus is not None and is_relative:
             raise BadInput("versus", versus, f"none, because {quantity} is already relative to {baseline}")
-        for number in points.values():
+        for number in points:
             if reason := self.table.why_unknown(required_key, number, baseline, arm):
                 origin = f". {self._origin_note}" if self._origin_note else ""
                 raise BadInput("quantity", quantity, f"a quantity that these runs allow; {reason}{origin}")
@@ -558,11 +560,13 @@ class Results(ExperimentResults):
             source=self._stored,
         )
 
+    @cached_property
+    def _cases(self) -> Experiment:
+        return Experiment.of(self.facts)
+
     def _experiment(self) -> Experiment:
         notes = [self.what_if_note] if self.what_if_note else []
-        return Experiment.of(self.facts)._replace(
-            notes=notes, reproduction=self.reproduction, origin=self._origin_note
-        )
+        return self._cases._replace(notes=notes, reproduction=self.reproduction, origin=self._origin_note)
 
     def _sources(self) -> Sources:
         return {self.table: self._replays}

@@ -24,7 +24,7 @@ def with_cases(experiment: Experiment, where: Mapping[str, Any] | None) -> Exper
     if where is None:
         return experiment
     factors = experiment.layout.factors
-    cells = _matching(experiment.layout.cells, where)
+    cells = matching_cells(experiment.layout.cells, where, "where")
     varied_levels: dict[int, list[int]] = {}
     scope_phrases = []
     clauses = []
@@ -68,21 +68,24 @@ def _restricted_layout(
     return Layout(factors, renumbered, heads)
 
 
-def _matching(cells: Mapping[Place, DesignCell], where: Mapping[str, Any]) -> Mapping[Place, DesignCell]:
+def matching_cells(
+    cells: Mapping[Place, DesignCell], where: Mapping[str, Any], argument: str
+) -> Mapping[Place, DesignCell]:
+    """Return the cells that have some values of their factors; raise `BadInput` about `argument` for an unknown one."""
     if not isinstance(where, Mapping):
-        raise BadInput("where", where, 'a dictionary such as {"reliability": 0.5}')
+        raise BadInput(argument, where, 'a dictionary such as {"reliability": 0.5}')
     columns = dict.fromkeys(name for cell in cells.values() for name in cell.columns)
     for name, request in where.items():
         key = name if name in columns else stored_key(name)
-        check_choice("where", key, columns)
+        check_choice(argument, key, columns)
         allowed = list(dict.fromkeys(cell.columns.get(key) for cell in cells.values()))
         requested_values = as_list(request) or [[]]  # an empty list is refused like any other unknown value
-        chosen = [_swept_value(key, value, allowed) for value in requested_values]
+        chosen = [_swept_value(argument, key, value, allowed) for value in requested_values]
         cells = {place: cell for place, cell in cells.items() if cell.columns.get(key) in chosen}
     return cells
 
 
-def _swept_value(key: str, request: Any, allowed: Sequence[Any]) -> Any:
+def _swept_value(argument: str, key: str, request: Any, allowed: Sequence[Any]) -> Any:
     """Return the swept value that a user means, who may have typed it as text or calculated it."""
     text = str(stored_value(key, str(request)))
     for value in allowed:
@@ -91,5 +94,5 @@ def _swept_value(key: str, request: Any, allowed: Sequence[Any]) -> Any:
         with suppress(TypeError, ValueError):
             if math.isclose(float(request), value):
                 return value
-    check_choice(f"where: {key}", request, allowed)
+    check_choice(f"{argument}: {key}", request, allowed)
     return request
