@@ -24,8 +24,9 @@ numpydoc_show_class_members = False  # its tables would list the methods inherit
 
 html_title = f"{project} {release}"
 html_theme = "pydata_sphinx_theme"
-html_theme_options = {"header_links_before_dropdown": 8, "navbar_align": "left"}
+html_theme_options = {"header_links_before_dropdown": 9, "navbar_align": "left"}
 html_sidebars: dict[str, list[str]] = {
+    "docs/faq": [],
     "docs/findings/index": [],
     "docs/findings/further": [],
     "docs/gallery/index": [],

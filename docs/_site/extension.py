@@ -1,4 +1,4 @@
-"""A Sphinx extension that adds navigation and the API's pages to plain Markdown pages."""
+"""A Sphinx extension that adds navigation, notebooks and the API's pages to plain Markdown pages."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from sphinx.util.typing import ExtensionMetadata
 
 from docs._site.api import object_pages
 from docs._site.listings import SUBPAGES
+from docs._site.notebooks import notebook_of
 from docs._site.quotes import with_quotes
 from docs._site.subpages import FOLDER, REFERENCE, SITE_ONLY, Subpage
 
@@ -20,6 +21,8 @@ NOT_SEARCHED = re.compile(r"CHANGELOG|CONTRIBUTING|docs/explanation/DESIGN|\w+/R
 """Matches the pages on the project's history and upkeep, which would crowd the results of a user's search."""
 EARLIER_PREDICTION = re.compile(r"docs/explanation/predictions/prediction-\d+")
 """Matches the dated pages that the current prediction links to. They are in neither the navigation nor the search."""
+TUTORIAL = re.compile(r"docs/tutorials/(?!index)[\w-]+")
+NOTEBOOK_LINK = '<p><a href="{0}.ipynb" download>Download this tutorial as a Jupyter notebook</a></p>'
 ROOT_PAGE = """<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -56,6 +59,15 @@ def write_root_page(app: Sphinx) -> None:
     (app.outdir / "index.html").write_text(ROOT_PAGE, "utf-8")
 
 
+def with_notebook(app: Sphinx, name: str, text: str) -> str:
+    """Write a tutorial as a notebook beside its page, and return the page with a link to it below its title."""
+    file = app.outdir / f"{name}.ipynb"
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.write_text(notebook_of(text), "utf-8")
+    title, _, body = text.partition("\n")
+    return f"{title}\n\n{NOTEBOOK_LINK.format(file.stem)}\n{body}"
+
+
 def with_navigation(text: str, links: Iterable[tuple[str, str]]) -> str:
     """Return a page with a hidden table of contents below its title. Each link is a title and a path."""
     title, _, body = text.partition("\n")
@@ -76,6 +88,8 @@ def expand_page(app: Sphinx, name: str, source: list[str]) -> None:
         text = with_navigation(text, [(page.title, page.link) for page in pages])
         for page in pages:
             text = page.linked_in(text)
+    if TUTORIAL.fullmatch(name):
+        text = with_notebook(app, name, text)
     if EARLIER_PREDICTION.fullmatch(name):
         text = f"---\nno-search: true\norphan: true\n---\n{text}"
     elif NOT_SEARCHED.fullmatch(name):

@@ -98,7 +98,7 @@ def test_the_reference_matches_the_frameworks_parameters_and_study_keys() -> Non
     assert listed("frameworks", "Frameworks") == set(listed_frameworks())
     assert (
         len(listed("parameters", "The main parameters") & {*schema(), *COMBINED, *UNDERLYING, "incentive"})
-        == 13
+        == 14
     )
     assert listed("files", "Study files") == {*ceasefire.Study.model_fields, "frameworks"}
 
@@ -161,6 +161,22 @@ def test_the_alternative_text_of_a_chart_is_its_title_or_else_its_axes() -> None
     )
     (output,) = run_page(f"```python\n{code}```\n")
     assert [chart.title for chart in output.figures] == ["Attacks fall", "“Attacks” against “Hours”"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("page", pages_with_output(ROOT / "docs/tutorials"), ids=lambda page: page.stem)
+def test_a_tutorials_notebook_has_its_code_and_prose_but_no_stored_output_or_broken_link(page) -> None:
+    nbformat = pytest.importorskip("nbformat")
+    from docs._site.notebooks import notebook_of
+
+    source = page.read_text("utf-8")
+    notebook = nbformat.reads(notebook_of(source), as_version=4)
+    nbformat.validate(notebook)
+    code = [cell.source for cell in notebook.cells if cell.cell_type == "code"]
+    prose = "\n".join(cell.source for cell in notebook.cells if cell.cell_type == "markdown")
+    assert code == [block.strip() for block in re.findall(r"(?s)```python\n(.*?)```", source)]
+    assert re.findall(r"(?m)^#+ .*", prose) == re.findall(r"(?m)^#+ .*", source)
+    assert not re.findall(r"<!--|```text|\]\((?!https:)", prose)
 
 
 def test_a_shell_block_runs_only_if_it_has_output() -> None:
