@@ -29,7 +29,6 @@ from analysis.estimation.estimates import (
     Floats,
     Paired,
     blank_unreliable,
-    corrected_interval,
     hall_transform,
     skewness,
     t_quantile,
@@ -179,7 +178,7 @@ def simultaneous_intervals(each: Paired, seed: int = SEED) -> SimultaneousInterv
     resamples = min(MOST_RESAMPLES, max(LEAST_RESAMPLES, affordable_resamples))
     critical_values, p_corrected = _min_p_bootstrap(tested, resamples, seed)
     critical_values = np.maximum(critical_values, t_quantile(size))
-    low[varying], high[varying] = corrected_interval(tested.value, tested.influence, critical_values)
+    low[varying], high[varying] = tested.limits(critical_values)
     p[varying] = p_corrected
     return SimultaneousIntervals(low, np.minimum(high, each.most), np.minimum(p, 1.0))
 

@@ -79,7 +79,7 @@ def effect_part(
     """
     if len(control) and bool(np.array_equal(upper, lower)):
         return Estimate(0.0, 0.0, 0.0, 0.0)
-    return Paired.ratio(upper - lower, control).by_block(blocks).to_estimate(confidence, few)
+    return Paired.ratio(upper - lower, control).as_difference().by_block(blocks).to_estimate(confidence, few)
 
 
 def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequence[str]) -> pd.DataFrame:

@@ -1,10 +1,10 @@
 """Give a paired difference the Monte Carlo interval from which an answer takes its verdict.
 
-The interval starts as Student's t interval with Hall's correction for skewness (`analysis.estimation.estimates`). It
-needs ten independent runs or blocks. Where fewer than ten of them dominate the error, it is widened in two ways:
+The interval contains both Student's t interval and Hall's, which corrects for skewness
+(`analysis.estimation.estimates`). It needs ten independent runs or blocks. Where fewer than ten of them dominate the
+error, it is widened in two ways:
 
-- It also contains the plain t interval. The skewness then rests on those few runs, and correcting for it would move the
-  interval away from zero just when they happen to have the same sign.
+- The t interval counts only the runs or blocks in which the quantity is defined.
 - Each margin is at least three events, because one sample in twenty contains none of an event that is expected three
   times (the rule of three). For a percentage this always applies.
 
@@ -103,8 +103,8 @@ def without_interval(estimate: Estimate) -> Estimate:
     return replace(estimate, low=math.nan, high=math.nan, error=math.nan)
 
 
-def hall_difference(quantity: Quantity, added: Sequence[Arm], subtracted: Sequence[Arm]) -> Estimate:
-    """Estimate an `absolute_difference` as the solvers do: with Hall's interval, or none if a few runs dominate."""
+def plain_difference(quantity: Quantity, added: Sequence[Arm], subtracted: Sequence[Arm]) -> Estimate:
+    """Estimate an `absolute_difference` as the solvers do: without any interval if a few runs dominate."""
     return added[0].to_estimate(_linearised(quantity, added, subtracted))
 
 
@@ -146,7 +146,7 @@ def with_interval(
     arms = [*added, *subtracted]
     if len(change.influence) < 2 or math.isnan(change.value):
         return NOTHING
-    units = change.by_block(arms[0].blocks)
+    units = change.as_difference().by_block(arms[0].blocks)
     estimate = units.to_estimate(few=0)
     is_unchanged = estimate.value == estimate.error == 0
     if is_unchanged and _scenarios(quantity, added) == _scenarios(quantity, subtracted):

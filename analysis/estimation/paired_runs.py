@@ -57,7 +57,7 @@ def relative_fall(
     size = len(control)
     if size and bool(np.array_equal(treated, control)):
         return Estimate(0.0, 0.0, 0.0, 0.0)
-    fall = 1 - Paired.ratio(treated, control).by_block(blocks)
+    fall = 1 - Paired.ratio(treated, control).as_difference().by_block(blocks)
     if size < 2 or not treated.any():
         return clustered_estimate(Estimate(float(fall.value), math.nan, math.nan, math.nan), fall)
     most = 1.0 if (float(np.min(treated)) >= 0 if bounded is None else bounded) else math.inf

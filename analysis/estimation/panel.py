@@ -23,7 +23,6 @@ from analysis.estimation.estimates import (
     Estimate,
     Floats,
     Paired,
-    corrected_interval,
 )
 from analysis.estimation.outcome_estimates import OutcomeEstimates
 from analysis.estimation.point_columns import cell
@@ -88,7 +87,8 @@ class Panel:
         is_identical = np.all(self.treated == self.control, axis=0)
         values = np.where(is_identical, 0.0, fall.value)
         influence = np.where(self.treated.any(axis=0), fall.influence, math.nan)
-        return Paired(values, np.where(is_identical, 0.0, influence), self.most).by_block(self.blocks)
+        effects = Paired(values, np.where(is_identical, 0.0, influence), self.most)
+        return effects.as_difference().by_block(self.blocks)
 
     def check_joint(self, analysis: str) -> None:
         """Raise `BadInput` if there are too many design points for an analysis of all their pairs."""
@@ -149,7 +149,7 @@ def matched(influences: Paired, estimates: Sequence[Estimate]) -> Paired:
     A test of no effect then agrees with the printed interval. An estimate without an interval cannot be tested.
     """
     values, low, high = np.array([(each.value, each.low, each.high) for each in estimates]).reshape(-1, 3).T
-    below, above = corrected_interval(np.zeros(len(values)), influences.influence)
+    below, above = replace(influences, value=np.zeros(len(values)), most=math.inf).interval()
     with np.errstate(divide="ignore", invalid="ignore"):
         factors = np.where(values > 0, (low - values) / below, (high - values) / above)
     factors = np.where(influences.error == 0, 1.0, factors)

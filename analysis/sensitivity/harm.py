@@ -64,7 +64,8 @@ def harm_endings(plan: Arm, ukraine_alone: Arm) -> pd.DataFrame:
     rows = []
     for ending in ENDINGS if chosen.any() else ():
         first, second = (np.asarray(each == ending, np.float64) for each in (own, other))
-        change = Paired.mean(first - second).by_block(sets[chosen]).to_estimate(few=0).within(-1.0, 1.0)
+        difference = Paired.mean(first - second).as_difference().by_block(sets[chosen])
+        change = difference.to_estimate(few=0).within(-1.0, 1.0)
         day = float(np.median(days[own == ending])) if first.any() and ending != "survived" else math.nan
         rows.append((ending, first.mean(), second.mean(), change.value, change.low, change.high, day))
     columns = ["ending", "plan", "ukraine_alone", "difference", "low", "high", "median_day"]

@@ -396,3 +396,14 @@ def test_the_table_of_precision_has_every_point_and_every_step():
 
 def test_the_docstring_example_of_paired_runs():
     assert doctest.testmod(estimates) == (0, 3)
+
+
+def test_a_skewed_difference_without_an_effect_is_clear_in_at_most_five_studies_of_a_hundred():
+    """Hall's interval alone is clear in about 8% of them. With 4,000 studies, the error is 0.4 points."""
+    first, second = np.random.default_rng(1).lognormal(sigma=1.5, size=(2, 100, 4000))
+    difference = Paired.mean(first) - Paired.mean(second)
+    low, high = difference.interval()
+    hall_low, hall_high = corrected_interval(difference.value, difference.influence)
+    is_clear = (low > 0) | (high < 0)
+    assert is_clear.mean() <= 0.05 < 0.065 <= ((hall_low > 0) | (hall_high < 0)).mean()
+    assert np.array_equal(is_clear, p_values(difference)["p"] < 0.05)

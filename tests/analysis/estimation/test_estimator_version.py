@@ -41,18 +41,18 @@ from tests.support.fixed_runs import (
 )
 
 DIGESTS = {
-    4: {
+    5: {
         "levels": -5727.457032007,
-        "differences": -4016.220716607,
-        "relative_changes": -3017.856436444,
-        "rare_events": -9931.081290705,
-        "posterior_intervals": -291.085149154,
-        "effects_and_thresholds": 7.842089537,
+        "differences": -4016.204472132,
+        "relative_changes": -3017.906084515,
+        "rare_events": -9931.070633345,
+        "posterior_intervals": -291.084813552,
+        "effects_and_thresholds": 7.861921151,
         "events": -1351.609577576,
-        "talks": -3468.086481013,
-        "sampled_assumptions": -124.109086656,
+        "talks": -3468.120592772,
+        "sampled_assumptions": -124.114633686,
         "sensitivity_indices": 155.614851185,
-        "validation": -1188.380867758,
+        "validation": -1188.379597892,
     },
 }
 """By `ESTIMATOR`. A changed estimator needs a new version; edit an entry only if this test's own inputs change."""
