@@ -82,7 +82,12 @@ def _meets_an_attack(game: Game) -> bool:
     if not run_to_crisis(game):
         return False
     run, call = game.course.run, game.course.asked[-1]
-    return _reported_attack(run.rows, call, run.scenario.world) is not None
+    return is_real_attack(run.rows, call, run.scenario.world)
+
+
+def is_real_attack(rows: Any, call: Question, world: World) -> bool:
+    """Return whether the major attack that a call reports is under way in the event log."""
+    return _reported_attack(rows, call, world) is not None
 
 
 def crises_decided(game: Game) -> list[Question]:

@@ -10,7 +10,7 @@ import numpy as np
 
 from analysis.estimation.estimates import Paired
 from analysis.estimation.reported import NORMAL_95
-from ceasefire.game.crises import MOST_CRISES
+from ceasefire.game.crises import MOST_CRISES, is_real_attack
 from ceasefire.game.orders import is_crisis
 from ceasefire.game.seated_run import SeatedRun
 from ceasefire.game.seats import Question
@@ -34,6 +34,8 @@ ORDERS_PROMISE_FROM = 13
 
 Earlier versions leave it to the built-in United States, which declines while it is disengaged.
 """
+REAL_ATTACKS_FROM = 15
+"""The first model version in which a cease-fire with a false alarm is not picked for a decisive order."""
 
 
 class Sequel(NamedTuple):
@@ -73,17 +75,26 @@ class Replays:
         self._start, self._promise = self._run.save(), scenario.values["doctrine.major"]
         has_orders = (scenario.model_version or SEMANTICS) >= ORDERS_PROMISE_FROM
         self._orders = dict.fromkeys(range(MOST_CRISES), str(self._promise)) if has_orders else {}
+        self._calls: list[Question] = []
         self.as_promised = self._sequels({})
         self.lasts = bool(self._run.record["ending"] == SURVIVED)
+
+    def has_false_alarm(self) -> bool:
+        """Return whether any crisis reports a major attack that is not under way, if every promise is kept."""
+        self._sequels({})
+        rows, world = self._run.rows, self._run.scenario.world
+        return not all(is_real_attack(rows, call, world) for call in self._calls[:MOST_CRISES])
 
     def _sequels(self, changes: dict[int, str]) -> list[Sequel]:
         """Play with some orders changed, by the index of their crisis, and return what follows each crisis."""
         state, earlier_risks = self._run.record, list[float]()
         orders = self._orders | changes
+        self._calls.clear()
 
         def decide(question: Question) -> str | None:
             if not is_crisis(question):
                 return None
+            self._calls.append(question)
             earlier_risks.append(float(state["t_war_risk"]))
             return orders.get(len(earlier_risks) - 1)
 
@@ -114,7 +125,8 @@ def seeks_decisive(seed: int, number: int) -> bool:
 def pick(regime: Regime, seed: int, number: int, model_version: int) -> Pick:
     """Pick one of the `CEASEFIRES` of a regime and seed: the first with a decisive order, or the first with a crisis.
 
-    The latter is picked without looking at its ending. It also stands in if no decisive order is found.
+    The former has only real attacks if every promise is kept. The latter is picked without looking at its ending. It
+    also stands in if no decisive order is found.
     """
     scenario, with_crisis = regime.scenario(model_version), []
     for replication in range((number - 1) * SEARCHED, number * SEARCHED):
@@ -124,6 +136,8 @@ def pick(regime: Regime, seed: int, number: int, model_version: int) -> Pick:
         with_crisis.append(replication)
         if not seeks_decisive(seed, number):
             break
+        if model_version >= REAL_ATTACKS_FROM and replays.has_false_alarm():
+            continue
         if any(map(_is_decisive, replays.crises())):
             return Pick(replication, True)
     if not with_crisis:

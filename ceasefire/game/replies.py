@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
 
 from agents.talks.preferences import Floats
 from agents.talks.verdicts import Verdict, verdict
 from ceasefire.game.decision import wrapped
-from ceasefire.game.guarantees import DRAFT_ISSUES, Draft, europe_verdict, side_verdict, wanted_change
+from ceasefire.game.guarantees import DRAFT_ISSUES, PLACES, Draft, europe_verdict, side_verdict, wanted_change
 from ceasefire.game.treaties import RESPONSES, TREATIES, Treaty, treaty_space
 from environment.support.formatting import listed
 from environment.talks.packages import PRINCIPALS
@@ -17,6 +18,9 @@ EUROPE_REASONS = {
     "deployment": "The troops would be its own, and it prefers the same draft without them.",
     "guarantee": "It would share the risk of direct war, and prefers to promise support instead of force.",
 }
+STAKES_MOVED = (
+    "It would have accepted this draft in the last round, but the war has changed the stakes since."
+)
 
 
 @dataclass(frozen=True, repr=False)
@@ -36,6 +40,8 @@ class Reply:
         Europe's verdict on a draft with a guarantee. It may object to ``"deployment"`` or ``"guarantee"``.
     want_stronger : tuple of str
         The sides that object to the guarantee because they want a stronger one, and not a weaker one.
+    changed_mind : tuple of str
+        The sides that object to the draft, but would have accepted it in the previous round.
     """
 
     treaty: Treaty
@@ -43,6 +49,7 @@ class Reply:
     guarantee: str | None = None
     europe: Verdict | None = None
     want_stronger: tuple[str, ...] = ()
+    changed_mind: tuple[str, ...] = ()
 
     @property
     def draft(self) -> Draft | Treaty:
@@ -86,6 +93,23 @@ def reply_with_guarantee(draft: Draft, gains: Floats) -> Reply:
     return Reply(draft.treaty, verdicts, draft.guarantee, europe_verdict(draft, gains), want_stronger)
 
 
+def reply_in_round[D: Draft | Treaty](
+    reply_at: Callable[[D, Floats], Reply], draft: D, rounds: Sequence[tuple[float, Floats]], index: int
+) -> Reply:
+    """Return the replies to a draft in one of the `rounds`, given `reply_to` or `reply_with_guarantee`."""
+    reply = reply_at(draft, rounds[index][1])
+    if index == 0:
+        return reply
+    place = PLACES[draft] if isinstance(draft, Draft) else TREATIES.index(draft)
+    earlier_gains = rounds[index - 1][1][place]
+    changed_mind = tuple(
+        said.side
+        for side, said in zip(PRINCIPALS, reply.verdicts, strict=True)
+        if not said.accepts and earlier_gains[side] >= 0.0
+    )
+    return replace(reply, changed_mind=changed_mind)
+
+
 def verdict_words(reply: Reply, said: Verdict) -> tuple[str, str]:
     """Return one of a reply's verdicts as a title without a full stop, and its reason."""
     if said == reply.europe:
@@ -102,6 +126,8 @@ def verdict_words(reply: Reply, said: Verdict) -> tuple[str, str]:
         reason = "A change on this issue alone would win its signature."
     else:
         reason = "No single change would be enough."
+    if said.side in reply.changed_mind:
+        reason = f"{STAKES_MOVED} {reason}"
     if said.objection == "guarantee":
         wanted = "stronger" if said.side in reply.want_stronger else "weaker"
         return f"{said.side} objects to the guarantee", f"It wants a {wanted} one. {reason}"

@@ -14,7 +14,7 @@ from ceasefire.game import crises, order_effects, records
 from ceasefire.game.core import Game
 from ceasefire.game.decision import wrapped
 from ceasefire.game.guarantees import DRAFTS, GUARANTEES, Draft, guarantee_values
-from ceasefire.game.replies import Reply, reply_to, reply_with_guarantee
+from ceasefire.game.replies import Reply, reply_in_round, reply_to, reply_with_guarantee
 from ceasefire.game.treaties import (
     ISSUES,
     RESPONSES,
@@ -193,11 +193,11 @@ class TalksGame:
         if not self.rounds_left:
             raise BadInput("draft", treaty.words, "none, because the talks are over")
         if guarantee is None:
-            self.replies.append(reply_to(treaty, self._rounds[len(self.replies)][1]))
+            self.replies.append(reply_in_round(reply_to, treaty, self._rounds, len(self.replies)))
         else:
             draft = Draft(treaty, one_of("guarantee", guarantee, RESPONSES))
-            _, gains = guarantee_rounds(self.seed, self.firm, self.model_version)[len(self.replies)]
-            self.replies.append(reply_with_guarantee(draft, gains))
+            rounds = guarantee_rounds(self.seed, self.firm, self.model_version)
+            self.replies.append(reply_in_round(reply_with_guarantee, draft, rounds, len(self.replies)))
         return self.replies[-1]
 
     def _accepted(self) -> Treaty:

@@ -291,7 +291,7 @@ def test_a_debrief_names_a_day_exactly_if_a_replayed_order_changes_whether_the_c
         for play in facts.branches(Play(8, 6, draft.regime)):
             if "ending" in facts.situation(play):
                 section = replayed_orders(facts, play)
-                fates = {row["cells"][0]["text"] == LASTS for row in section["rows"]}
+                fates = {row["cells"][0]["text"].startswith(LASTS) for row in section["rows"]}
                 kinds.add((len(fates), " on day " in section["title"]))
     assert (2, True) in kinds and kinds <= {(1, False), (2, True)}
 

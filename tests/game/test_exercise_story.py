@@ -6,6 +6,7 @@ import random
 import re
 from collections import Counter
 from functools import lru_cache
+from itertools import batched
 from typing import NamedTuple
 
 import numpy as np
@@ -229,7 +230,7 @@ def check_debrief(section, replay, play):
     assert [re.findall(r"\d+", label)[0] for label in own_rows] == days
     false_alarms = [day for number, day in enumerate(days) if replay.reported_attack(number) is None]
     assert re.findall(r"day (\d+)", deeds.partition("No major attack")[2]) == false_alarms
-    mattered = len({row["cells"][0]["text"] == LASTS for row in section["rows"]}) > 1
+    mattered = len({row["cells"][0]["text"].startswith(LASTS) for row in section["rows"]}) > 1
     assert section["title"].startswith("Your choice" if mattered else "No single order")
     assert mattered or "can decide" not in picked
     return ["decisive order missed"] if "another course" in picked else []
@@ -309,3 +310,46 @@ def test_every_stored_screen_agrees_with_its_run(version):
 def test_the_screens_of_other_seeds_agree_with_their_runs(count):
     facts = Facts(precomputed.stored_facts())
     assert checked(facts, [*other_starts(facts, count)])["real attack"]
+
+
+def test_a_cease_fire_that_is_picked_for_a_decisive_order_has_only_real_attacks_if_promises_are_kept():
+    facts = stored(SEMANTICS)
+    decisive = [start for start in stored_starts(facts) if facts.pick(start).is_decisive]
+    assert len(decisive) > 50
+    for start in decisive:
+        assert not any(facts.is_false_alarm(crisis) for crisis, _ in facts.finished(start).crises), start.path
+
+
+def test_a_replay_names_the_later_order_that_turns_staying_out_into_direct_war():
+    facts = stored(14)
+    play = facts.finished(Play(1181, 1, regime_of("1202", "12")))
+    named = 0
+    for (crisis, _), rows in zip(play.crises, batched(orders_section(facts, play)["rows"], 3), strict=True):
+        for order, row in zip(RESPONSES, rows, strict=True):
+            replay = facts.finished(crisis.then(order))
+            ending = facts.situation(replay)["ending"][0]
+            deciding_days = [
+                facts.situation(later)["day"]
+                for later, _ in replay.crises[len(crisis.orders) + 1 :]
+                if any(
+                    facts.situation(facts.finished(later.then(x)))["ending"][0] != ending for x in RESPONSES
+                )
+            ]
+            told = re.findall(r"later order: force on day (\d+)", row["cells"][0]["text"])
+            assert told == [str(day) for day in deciding_days[-1:]]
+            named += len(told)
+    assert named
+
+
+def test_a_gauge_starts_where_the_last_ended_or_says_how_it_moved():
+    facts, moved = stored(SEMANTICS), Counter()
+    for start in list(stored_starts(facts))[::10]:
+        for play in (each for each in facts.branches(start) if len(each.orders) > 1):
+            ended = story(facts, play.before)["belief"]["gauges"][0]["share"]
+            starts = facts.situation(play.before)["belief"][0]
+            says_so = (
+                f"the chance went from {ended:.0%} to {starts:.0%}" in story(facts, play)["belief"]["note"]
+            )
+            assert says_so == (ended != starts), play.path
+            moved[says_so] += 1
+    assert moved[True]

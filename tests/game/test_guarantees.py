@@ -2,13 +2,23 @@
 
 from __future__ import annotations
 
+from itertools import product
+
 import numpy as np
 import pytest
 
 from ceasefire import BadInput, TalksGame
 from ceasefire.game import crises, order_effects, records
-from ceasefire.game.guarantees import DRAFT_ISSUES, DRAFTS, PLACES, Draft, guarantee_values, simulated_values
-from ceasefire.game.replies import reply_with_guarantee
+from ceasefire.game.guarantees import (
+    DRAFT_ISSUES,
+    DRAFTS,
+    PLACES,
+    Draft,
+    guarantee_values,
+    simulated_values,
+    wanted_change,
+)
+from ceasefire.game.replies import STAKES_MOVED, reply_in_round, reply_with_guarantee
 from ceasefire.game.talks_game import guarantee_rounds
 from ceasefire.game.treaties import RESPONSES, Treaty
 from environment.talks.packages import EUROPE, RUSSIA, UKRAINE
@@ -120,3 +130,19 @@ def test_a_survey_gives_the_means_of_games_that_are_played_with_each_order(monke
     for order, (survival, risk) in zip(RESPONSES, means, strict=True):
         assert survey["levels"][order]["survival"][0] == pytest.approx(survival, abs=1e-4)
         assert survey["changes"][order]["war_risk"][0] == pytest.approx(risk - means[2, 1], abs=1e-4)
+
+
+@pytest.mark.slow
+def test_a_side_that_refuses_the_change_which_it_hinted_at_says_that_the_stakes_have_moved():
+    broken_hints = 0
+    for seed in range(1, 13):
+        rounds = guarantee_rounds(seed, False, SEMANTICS)
+        for index, draft in product(range(len(rounds) - 1), DRAFTS):
+            gains = rounds[index][1]
+            for side, said in enumerate(reply_with_guarantee(draft, gains).verdicts):
+                if said.close and not said.accepts:
+                    hinted = DRAFTS[wanted_change(draft, gains, side).place]
+                    reply = reply_in_round(reply_with_guarantee, hinted, rounds, index + 1)
+                    assert (STAKES_MOVED in reply.words[side]) == (not reply.verdicts[side].accepts)
+                    broken_hints += not reply.verdicts[side].accepts
+    assert broken_hints

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from functools import lru_cache
 
 from analysis.estimation.reported import Estimate
@@ -100,6 +100,28 @@ def _outcomes(facts: CeasefireFacts, crisis: Play) -> dict[str, str]:
     return {order: _outcome(facts, facts.finished(crisis.then(order))) for order in RESPONSES}
 
 
+def _later_deciding_order(facts: CeasefireFacts, play: Play, crisis: Play) -> str:
+    """Return a clause on the last order of a finished play that decides its ending, if that comes after a crisis."""
+    kind = facts.situation(play)["ending"][0]
+    for later, given in reversed(play.crises[len(crisis.orders) + 1 :]):
+        endings = {facts.situation(facts.finished(later.then(order)))["ending"][0] for order in RESPONSES}
+        if endings != {kind}:
+            return f"Decided by a later order: {ORDERS[given].lower()} on day {facts.situation(later)['day']}"
+    return ""
+
+
+def _replay_rows(facts: CeasefireFacts, play: Play, crisis: Play, given: str) -> Iterator[content.Row]:
+    """Yield a row for each order in a crisis of a finished play. The given order has the play's own ending."""
+    for order in RESPONSES:
+        replay = play if order == given else facts.finished(crisis.then(order))
+        sentences = (_outcome(facts, replay), _later_deciding_order(facts, replay, crisis))
+        yield {
+            "mine": order == given,
+            "label": f"Day {facts.situation(crisis)['day']}: {ORDERS[order].lower()}",
+            "cells": [{"text": ". ".join(filter(None, sentences))}],
+        }
+
+
 def decisive_days(facts: CeasefireFacts, play: Play) -> list[str]:
     """Return the days of a finished play on which another order would have changed whether the cease-fire lasted."""
     lasts, days = _outcome(facts, play) == LASTS, []
@@ -120,14 +142,7 @@ def replayed_orders(facts: CeasefireFacts, play: Play) -> content.Section:
         days_by_order.setdefault(given, []).append(f"day {day}")
         if facts.is_false_alarm(crisis):
             false_alarms.append(f"day {day}")
-        rows += [
-            {
-                "mine": order == given,
-                "label": f"Day {day}: {ORDERS[order].lower()}",
-                "cells": [{"text": text}],
-            }
-            for order, text in (_outcomes(facts, crisis) | {given: _outcome(facts, play)}).items()
-        ]
+        rows += _replay_rows(facts, play, crisis, given)
     deeds = [f"{ORDERS_GIVEN[order]} on {listed(days)}." for order, days in days_by_order.items()]
     if false_alarms:
         deeds.append(f"No major attack was in fact under way on {listed(false_alarms, 'or')}.")

@@ -15,6 +15,9 @@ from ceasefire.game.treaties import RESPONSES
 from environment.support.formatting import format_percent
 
 LABELS = ("chance of a joint response to a major attack", "share of the responding forces that will fight")
+NOUNS = ("chance", "share")
+BY_STANDING = "Russia expects nothing of you while Ukraine's record of compliance is poor."
+BY_LEARNING = "Between crises, Russia learns from other responses and refusals, and weighs recent ones most."
 DRIFT = 1
 """The percentage points by which rounding and a week's forgetting can move a gauge."""
 WRITTEN_OFF = Belief(0.0, 0.0)
@@ -67,8 +70,24 @@ def expectations(facts: Facts, play: Play) -> content.Beliefs:
             {"value": _movement(old, new), "share": new, "label": label}
             for old, new, label in zip(before, after, LABELS, strict=True)
         ],
-        "note": " ".join(note),
+        "note": " ".join([*_between_crises(facts, play), *note]),
     }
+
+
+def _between_crises(facts: Facts, play: Play) -> Iterator[str]:
+    """Yield sentences on any gauge that does not start where it ended after the previous order."""
+    if not play.before.orders:
+        return
+    crisis = facts.situation(play.before)
+    ended, starts = Belief(*crisis["learned"]), Belief(*crisis["belief"])
+    moves = [
+        f"the {noun} went from {format_percent(old)} to {format_percent(new)}"
+        for noun, old, new in zip(NOUNS, ended, starts, strict=True)
+        if old != new
+    ]
+    if moves:
+        yield f"Between the last reading and your order, {' and '.join(moves)}."
+        yield BY_STANDING if WRITTEN_OFF in (ended, starts) else BY_LEARNING
 
 
 def _points(old: float, new: float) -> int:

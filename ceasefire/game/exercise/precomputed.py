@@ -24,6 +24,7 @@ from ceasefire.game.order_effects import (
     CEASEFIRES,
     DECISIVE_IF_ODD,
     ORDERS_PROMISE_FROM,
+    REAL_ATTACKS_FROM,
     SEARCHED,
     seeks_decisive,
 )
@@ -136,7 +137,7 @@ def why_outdated(path: Path = FILE) -> str:
 def _key(runs: int, count: int | None) -> Key:
     conditions = [seeds.FEWEST_SIGNABLE, seeds.MOST_SIGNABLE, seeds.LOWEST_DEAL_CHANCE]
     choice = [count, stakes(_released()[-1]), firm_seed(_released()[-1]), *conditions]
-    picking = [CEASEFIRES, DECISIVE_IF_ODD, SEARCHED, ORDERS_PROMISE_FROM]
+    picking = [CEASEFIRES, DECISIVE_IF_ODD, SEARCHED, ORDERS_PROMISE_FROM, REAL_ATTACKS_FROM]
     rules = [VERSION, ROUNDS, WEEKS_APART, MOST_CRISES, LEARNING_DAYS, *picking]
     talks = [describe(setting_of(firm, SEMANTICS)) for firm in RUSSIAS.values()]
     values = values_file(SEMANTICS).is_file() and guarantee_values(SEMANTICS).round(6).tolist()

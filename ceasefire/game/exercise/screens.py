@@ -14,7 +14,7 @@ from ceasefire.game.exercise import content
 from ceasefire.game.exercise.facts import Facts, draft_digits, response_digits
 from ceasefire.game.exercise.figures import COST, LABELS, estimate_cells, runs_note
 from ceasefire.game.guarantees import DRAFT_ISSUES, DRAFTS, Draft, guarantee_words
-from ceasefire.game.replies import Reply, reply_with_guarantee, verdict_words
+from ceasefire.game.replies import Reply, reply_in_round, reply_with_guarantee, verdict_words
 from ceasefire.game.talks_game import ROUNDS, WEEKS_APART
 from ceasefire.game.treaties import TREATIES, Term, Treaty, treaty_space
 from environment.support.formatting import counted, format_points, listed
@@ -162,7 +162,7 @@ def talks_over[D: Draft | Treaty](
                 "lost_text": lost_text if number > 1 else "",
                 "delay": delay,
                 "replies": {
-                    draft_digits(draft): _reply(reply_to(draft, gains), own)
+                    draft_digits(draft): _reply(reply_in_round(reply_to, draft, rounds, number - 1), own)
                     for draft, own in zip(drafts, gains, strict=True)
                 },
             }
