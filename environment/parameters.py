@@ -43,7 +43,7 @@ COMBINED = {
 SOLVABLE = "rules.russia"
 """Key of the only decision rule that can be set to a file with a solved policy."""
 RULES_OF_14, RULES_OF_15 = "rules_of_14", "rules_of_15"
-SWITCHES = {RULES_OF_14: 1, RULES_OF_15: 0}
+SWITCHES = {RULES_OF_14: 1, RULES_OF_15: 1}
 """Whether the rules that a model version mended are the default. They follow from the version, so have no `Spec`."""
 LATER_WAR = "payoff.later_war"
 """Key of the weight that only the rules of model version 15 read."""

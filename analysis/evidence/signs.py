@@ -392,7 +392,7 @@ def _judge(
     wrong
         Whether a retest found the difference significant in the wrong direction.
     """
-    difference, deciding = Paired.mean(gap), _informative_pairs(gap)
+    difference, deciding = Paired.mean(gap).as_difference(), _informative_pairs(gap)
     if sign.expected == 0:
         verdict = DIVIDED
     elif deciding < FEW:
@@ -434,7 +434,7 @@ def opposite_p(gap: Floats, expected: int) -> float:
     """Return the one-sided p-value for an effect opposite to `expected`; 1 if there is nothing to test."""
     if expected == 0 or not np.ptp(gap) > 0:
         return 1.0
-    p = float(stats.t.sf(-expected * Paired.mean(gap).statistic, len(gap) - 1))
+    p = float(stats.t.sf(-expected * Paired.mean(gap).as_difference().statistic, len(gap) - 1))
     return 1.0 if math.isnan(p) else p
 
 

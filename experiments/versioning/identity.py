@@ -13,12 +13,12 @@ from __future__ import annotations
 
 from typing import Any
 
-SEMANTICS = 14
-SELECTABLE = (9, 10, 11, 12, 13)
+SEMANTICS = 15
+SELECTABLE = (9, 10, 11, 12, 13, 14)
 """The versions that the setting ``model_version`` can select (`experiments.versioning.earlier_versions`)."""
 SELECTED = "model_version_selected"
 """The key of provenance.json that says that the study selected an earlier version."""
-ESTIMATOR = 4
+ESTIMATOR = 5
 """The version of the estimators. Increment it whenever the same runs can give other published estimates."""
 NUMERICAL = ("numba", "numpy")  # their versions can affect the outcomes of a run
 LIBRARIES = (*NUMERICAL, "pyarrow")  # their versions affect the bytes of a shard

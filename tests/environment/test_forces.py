@@ -55,7 +55,7 @@ def test_the_defaults_change_no_scenario_and_are_not_sampled(version):
     [({"model_version": 13}, {}), ({}, {"tripwire.cost": 6, "tripwire.war_weight": 2})],
     ids=["earlier", "from 15"],
 )
-def test_twice_the_troops_double_the_land_force_and_nothing_else(framework, version, on_the_line, model_15):
+def test_twice_the_troops_double_the_land_force_and_nothing_else(framework, version, on_the_line):
     doubled = {"denial": 0.03, "punishment": 8, "cost": 4, "war_weight": 0.4}
     by_hand = {f"{LAND}.{field}": value for field, value in doubled.items()} | {"tripwire.denial": 0.008}
     usual, larger, expected = (

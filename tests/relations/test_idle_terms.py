@@ -11,7 +11,6 @@ from tests.relations.test_same_runs import (
     ukraine_among_partners,
 )
 
-pytestmark = pytest.mark.usefixtures("model_15")
 AT_ONCE = {"framework.deployment.half_life_days": 0}
 TEMPTED = {"abrogation.peace_russia": 20}
 """A Russia that often renounces, so that a quiet cease-fire still tests its reviews."""

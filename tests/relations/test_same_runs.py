@@ -3,9 +3,9 @@
 import numpy as np
 import pytest
 
-from environment.forces import ON_THE_LINE, TRIPWIRE
+from environment.forces import ON_THE_LINE
 from environment.frameworks import framework as frameworks
-from environment.parameters import RULES_OF_15, SWITCHES, schema
+from environment.parameters import schema
 from experiments.compiled import simulate_many
 from tests.relations.designs import (
     COALITION,
@@ -98,8 +98,7 @@ def with_new_tier(hours, measures):
 
 def land_force(factor):
     fields = "denial", "punishment", "cost", "war_weight"
-    on_the_line = ON_THE_LINE if SWITCHES[RULES_OF_15] else [TRIPWIRE]
-    keys = [*(f"measures.reassurance_force_land.{field}" for field in fields), *on_the_line]
+    keys = [*(f"measures.reassurance_force_land.{field}" for field in fields), *ON_THE_LINE]
     return {key: factor * float(schema()[key].value) for key in keys}
 
 

@@ -12,7 +12,7 @@ from experiments.compiled import simulate_many
 from experiments.settings.scenario import resolve
 from experiments.uncertainty.parameter_sets import BLOCK, over_sets
 
-pytestmark = [pytest.mark.long, pytest.mark.usefixtures("model_15")]
+pytestmark = pytest.mark.long
 RUNS = 600
 
 

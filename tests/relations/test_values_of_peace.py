@@ -26,7 +26,6 @@ from tests.relations.designs import FIXED_STANCE, NO_BREACH, NO_FORESIGHT, Desig
 from tests.relations.pairs import FEAR_OF_THE_PROMISED_FORCE
 from tests.relations.valuations import gain_from_war, opportunity
 from tests.support.dice import Dice
-from tests.support.next_rules import rules_of_15
 
 PURPOSE = 180
 MOMENT = 1e-4
@@ -144,7 +143,7 @@ def event_day(event: str, days: Settings) -> int:
 
 @for_both_sides
 @pytest.mark.parametrize("event", ["signature_day", "us_signature_day", "expiry"])
-def test_r37_the_peace_is_worth_the_same_just_before_and_just_after(event, side, designs, model_15):
+def test_r37_the_peace_is_worth_the_same_just_before_and_just_after(event, side, designs):
     for each in designs:
         days = timetable(each) | {"entry.term_days": 240}  # a review must fall within a year
         settings = varied(each) | weight_of(each) | days | PRECIOUS
@@ -162,7 +161,7 @@ def test_the_comparison_detects_the_earlier_rule():
 
 
 @for_both_sides
-def test_r37_the_peace_is_worth_the_same_with_the_same_force_however_it_was_built_up(side, designs, model_15):
+def test_r37_the_peace_is_worth_the_same_with_the_same_force_however_it_was_built_up(side, designs):
     for each in designs:
         settings = varied(each) | weight_of(each) | PRECIOUS | {"entry.term_days": 400}
         built_up = peace_on(200, settings | {"framework.deployment.half_life_days": 5}, side)
@@ -172,7 +171,7 @@ def test_r37_the_peace_is_worth_the_same_with_the_same_force_however_it_was_buil
 
 
 @for_both_sides
-def test_r37_the_peace_loses_a_share_of_the_responses_that_later_reviews_expect(side, designs, model_15):
+def test_r37_the_peace_loses_a_share_of_the_responses_that_later_reviews_expect(side, designs):
     """Add up the response at all later reviews, each weighted by the discounted chance that a war starts then."""
     for each in designs:
         linear = {"payoff.direct_war": 0, "abrogation.war_value": 1000}  # no response exceeds the war's worth
@@ -192,9 +191,7 @@ def test_r37_the_peace_loses_a_share_of_the_responses_that_later_reviews_expect(
 
 @for_both_sides
 @pytest.mark.parametrize("faith", [{}, peace_worth(1), {"bad_faith": 1}], ids=["usual", "cheap", "bad faith"])
-def test_r29_the_advantage_of_a_war_never_exceeds_its_worth_minus_its_response(
-    faith, side, designs, model_15
-):
+def test_r29_the_advantage_of_a_war_never_exceeds_its_worth_minus_its_response(faith, side, designs):
     for each in designs:
         settings = varied(each) | weight_of(each) | timetable(each) | faith
         peace = reviews(settings, side, every=30.0, count=25).peace
@@ -220,7 +217,7 @@ def forfeited(settings: Settings, side: int, ramp: float = 1.0) -> np.ndarray:
 
 
 @for_both_sides
-def test_r37_a_constant_response_to_war_does_not_change_what_a_violation_forfeits(side, designs, model_15):
+def test_r37_a_constant_response_to_war_does_not_change_what_a_violation_forfeits(side, designs):
     for each in designs:
         settings = varied(each) | weight_of(each)
         unanswered = forfeited(settings | {"response.to_war": 0}, side)
@@ -230,9 +227,7 @@ def test_r37_a_constant_response_to_war_does_not_change_what_a_violation_forfeit
 
 
 @for_both_sides
-def test_r37_a_growing_response_lowers_what_a_violation_forfeits_but_not_below_nothing(
-    side, designs, model_15
-):
+def test_r37_a_growing_response_lowers_what_a_violation_forfeits_but_not_below_nothing(side, designs):
     for each in designs:
         settings = varied(each) | {"reliability": 0.9, "abrogation.war_value": 1000}
         ignored, heeded = (forfeited(settings | {"payoff.later_war": w}, side, ramp=0.1) for w in (0, 1))
@@ -274,7 +269,7 @@ def values_facing(settings: Settings, troops: int, ramp: float) -> list[float]:
 
 
 @pytest.mark.parametrize("soldiers", [3000, 150_000])
-def test_r15_the_sides_expect_the_same_of_the_same_soldiers(soldiers, designs, model_15):
+def test_r15_the_sides_expect_the_same_of_the_same_soldiers(soldiers, designs):
     for each in designs:
         settings = with_soldiers(each)
         part_of_many = values_facing(settings, 300_000, soldiers / 300_000)
@@ -294,9 +289,8 @@ def test_r18_the_same_soldiers_have_the_same_effects_in_a_war(designs):
     for each in designs:
         war = {"endings.review_days": 30, "abrogation.war_value": 1e6, "scenario.days": 31}
         settings = with_soldiers(each) | NO_BREACH | SETTLED | war
-        with rules_of_15():
-            half_of_many = scenario(settings | {"troops": 300_000, "framework.deployment.half_life_days": 30})
-            all_of_few = scenario(settings | {"troops": 150_000} | AT_ONCE)
+        half_of_many = scenario(settings | {"troops": 300_000, "framework.deployment.half_life_days": 30})
+        all_of_few = scenario(settings | {"troops": 150_000} | AT_ONCE)
         one, other = (compiled.simulate_many(case, PURPOSE, range(40)) for case in (half_of_many, all_of_few))
         assert one["war_risk"].min() > 0.0
         for name in ("utility_russia", "war_risk", "responder_cost"):

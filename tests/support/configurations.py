@@ -10,7 +10,6 @@ import shlex
 import sys
 import tempfile
 from collections.abc import Iterable, Mapping
-from contextlib import nullcontext
 from dataclasses import replace
 from functools import cache, lru_cache
 from pathlib import Path
@@ -29,7 +28,6 @@ from experiments.settings.scenario import OF_REPUTATION, Scenario, resolve
 from experiments.versioning.earlier_versions import earlier_version, later_parameters
 from tests.support.dice import Dice
 from tests.support.drawn_frameworks import Clauses, bounds, changed, generated, patches, shipped_values, text
-from tests.support.next_rules import rules_of_15
 
 MEMBERS = 4
 """Configurations that share a scenario."""
@@ -460,8 +458,7 @@ def scenario_of(given: Configuration) -> Scenario:
     BadInput
         The configuration is not valid.
     """
-    with rules_of_15() if given.number >= FIRST_OF_15 else nullcontext():
-        return _resolved(given.number // MEMBERS)
+    return _resolved(given.number // MEMBERS)
 
 
 @lru_cache(maxsize=2)

@@ -425,7 +425,8 @@ class Briefing:
 
     def largest_changes(self, quantity: str) -> str:
         """Return sentences on the tested changes that have the largest clear effects on a quantity."""
-        tried, subject = changes_of(self.framework), _subject(quantity)
+        tried = [case for case in changes_of(self.framework) if case in self.measured.study.named[CASE]]
+        subject = _subject(quantity)
         moved = {case: self.measured.change(quantity, self.main, case) for case in tried}
         small = _small_amount(self.measured, quantity, self.main)
         if all(verdict_of(each, small) is Verdict.SMALL for each in moved.values()):

@@ -11,6 +11,7 @@ from typing import Any
 from environment.errors import BadInput
 from environment.frameworks import framework as frameworks
 from environment.frameworks.framework import Framework
+from environment.parameters import LATER_WAR
 from experiments.designs.study import FRAMEWORK_SETTINGS, Study, name_of, parse_study
 from experiments.designs.study_files import with_files
 from experiments.designs.study_model import DEFAULT_RUNS, HEADLINE_RUNS
@@ -18,6 +19,7 @@ from experiments.settings.combining import merged
 from experiments.settings.scenario import load_framework, partner_tiers
 from experiments.settings.table import parameters_of
 from experiments.versioning.earlier_versions import selected_version
+from experiments.versioning.identity import SEMANTICS
 
 CASE = "case"
 """The name of the swept parameter whose values are the briefing's cases."""
@@ -26,7 +28,7 @@ RELIABILITIES = (0.05, 0.15, 0.3, 0.45, 0.6, 0.8, 1.0)
 FURTHER = ("hardly", "strongly")
 """The low and high incentives to attack, which are simulated in addition to the calibrated one."""
 HORIZON = "scenario.days"
-ONLY_RESPONDERS = ("measures", "us", "war", "beliefs.credibility")
+ONLY_RESPONDERS = ("measures", "us", "war", "beliefs.credibility", LATER_WAR)
 """Settings that have no effect with monitoring only, so cases that differ in them can share that baseline."""
 VARIATIONS = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 """The contents of cases.toml, which lists the alternative assumptions and clauses to simulate."""
@@ -47,11 +49,14 @@ class Change:
         The parameter values to set, by key.
     frameworks
         Where the change applies: ``with tiers`` (frameworks with partners), ``without tiers`` or ``all``.
+    since
+        The first model version that has the settings.
     """
 
     words: str
     settings: Mapping[str, Any]
     frameworks: str
+    since: int = 0
 
 
 CHANGES = {name: Change(**change) for name, change in VARIATIONS["changes"].items()}
@@ -99,11 +104,14 @@ def brief_study(
     if HORIZON in settings:
         allowed = "only the default, because a briefing always describes a year"
         raise BadInput(HORIZON, settings[HORIZON], allowed)
-    loaded = load_framework(framework, selected_version(settings, "--set"))
+    version = selected_version(settings, "--set")
+    loaded = load_framework(framework, version)
     cases: Cases = {AGREED: {}}
     if partner_tiers(loaded):
         cases |= {case: {"reliability": value} for case, value in RELIABLE.items()}
-    cases |= {name: dict(change.settings) for name, change in changes_of(loaded).items()}
+    for name, change in changes_of(loaded).items():
+        if change.since <= (version or SEMANTICS):
+            cases[name] = dict(change.settings)
     study = study_of(
         "", loaded.title, framework, cases, settings, runs or HEADLINE_RUNS, seed, FURTHER, fixed_parameters
     )

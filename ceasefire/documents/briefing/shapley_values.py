@@ -79,7 +79,7 @@ def shapley(
             steps[place].append(after - before)
     for place in range(measures):
         added = np.array(steps[place])
-        share = Paired.mean(added.mean(axis=0)).by_block(blocks)
+        share = Paired.mean(added.mean(axis=0)).as_difference().by_block(blocks)
         pairs = added.mean(axis=1).reshape(PAIRS, 2).mean(axis=1)
         if not relative:
             yield _with_interval(share, pairs)

@@ -79,6 +79,11 @@ def _value_of_war(weighing: Weighing) -> str:
         sentences.append(f"Acting before their forces were fully deployed added {timing}.")
     elif round(weighing.timing, 1) < 0:
         sentences.append(f"Not waiting for their guarantee to expire cost {timing}.")
+    if round(weighing.later_war, 1) > 0:
+        sentences.append(
+            f"The peace was worth {typeset(weighing.later_war, 1)} points less to it, because it expected the "
+            "partners to respond to a later war too."
+        )
     return " ".join(sentences)
 
 

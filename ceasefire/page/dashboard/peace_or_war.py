@@ -23,7 +23,8 @@ class Weighing(NamedTuple):
     peace: float
     gain: float  # from a war to which nobody responds
     response: float  # the expected cost of the response
-    timing: float  # the gain from acting before the partners have deployed; negative if waiting pays
+    timing: float  # up to model version 14, the gain from acting before the partners have deployed
+    later_war: float  # from version 15, what the response to a later war has taken from the peace
     probability: float
 
     @property
@@ -44,11 +45,14 @@ def weigh(leader: Any, outlook: Any) -> Weighing:
         return float(copied["options"][1])
 
     whole = advantage()
+    later_war = whole - advantage("later_war")
     war = advantage("peace")
     without_timing = advantage("peace_ends")  # before the value of war, which limits the gain from timing
     response = -advantage("war_value")
     probability = quantal_share(whole, float(leader["resolve"]))
-    return Weighing(war - whole, without_timing + response, response, war - without_timing, probability)
+    return Weighing(
+        war - whole, without_timing + response, response, war - without_timing, later_war, probability
+    )
 
 
 def reviews_by_built_in_rule(model: CeasefireModel, side: int) -> bool:

@@ -11,7 +11,7 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from analysis.estimation.arms import Arm
-from analysis.estimation.differences import hall_difference
+from analysis.estimation.differences import plain_difference
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate, Paired
 from analysis.estimation.estimators import level, linear_combination
@@ -142,7 +142,8 @@ class Experiment:
             for russia, arm in cases:
                 objective = self.objectives[quantity][arm]
                 values += sign * objective.values(self.scenarios[arm], self.totals[russia, arm], self.sets)
-        return Paired.mean(values).by_block(self.arms[added[0]].blocks)
+        mean = Paired.mean(values).by_block(self.arms[added[0]].blocks)
+        return mean.as_difference() if subtracted else mean
 
     def estimate(self, quantity: str, added: Sequence[Case], subtracted: Sequence[Case]) -> Estimate:
         """Estimate any quantity in some cases minus that in others."""
@@ -150,7 +151,7 @@ class Experiment:
             return replace(self.mean(quantity, added, subtracted).to_estimate(), runs=self.runs)
         plus, minus = [self.arms[case] for case in added], [self.arms[case] for case in subtracted]
         return (
-            linear_combination(quantity, plus, minus, hall_difference) if minus else level(quantity, plus[0])
+            linear_combination(quantity, plus, minus, plain_difference) if minus else level(quantity, plus[0])
         )
 
     def rows(self, russias: Iterable[str], quantities: Sequence[str]) -> list[dict[str, Any]]:

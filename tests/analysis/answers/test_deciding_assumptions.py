@@ -41,7 +41,7 @@ def test_the_exhibit_of_a_late_signature_or_a_tripwire_names_russias_review():
         {"response.to_war": 0},
     ],
 )
-def test_no_build_up_is_said_to_be_foreseen_where_none_is(settings, model_15):
+def test_no_build_up_is_said_to_be_foreseen_where_none_is(settings):
     assert BUILD_UP_ON_LINE in scenario_assumptions(resolve("forward-tripwire"))
     assert BUILD_UP_ON_LINE not in scenario_assumptions(resolve("forward-tripwire", settings=settings))
 
@@ -57,7 +57,7 @@ def test_a_reference_is_not_said_to_assume_a_clause_that_it_does_not_apply(rule)
 
 
 @pytest.mark.parametrize("settings", [{"response.to_war": 0}, {"payoff.peace_ends": 0}])
-def test_the_weight_of_a_later_war_is_called_idle_where_no_later_response_is_expected(settings, model_15):
+def test_the_weight_of_a_later_war_is_called_idle_where_no_later_response_is_expected(settings):
     assert scenario_notes(resolve(settings={"payoff.later_war": 1})) == []
     [note] = scenario_notes(resolve(settings=settings | {"payoff.later_war": 1}))
     assert "has no effect" in note

@@ -52,8 +52,8 @@ def test_the_command_reports_the_miss_that_the_page_states(name, tmp_path):
         printed = ceasefire(*words, str(version)).stdout
         assert "matches none" in printed
         misses[version] = re.search(r"^level +(\S+) +(\S+ to \S+) MISS", printed, re.MULTILINE)
-    assert all(misses.values()) and max(versions) == donbas.FIRST_PREDICTION
-    observed, span = misses[donbas.FIRST_PREDICTION].groups()
+    assert all(misses.values()) and max(versions) == donbas.EARLY_PREDICTION
+    observed, span = misses[donbas.EARLY_PREDICTION].groups()
     assert f"{observed} ({span}), **a miss**" in donbas.section(RECORD)
 
 

@@ -130,7 +130,7 @@ def test_a_setting_gets_exactly_its_own_assumptions(fields, changes, expected):
         ({"guarantee_years": 15}, ["term", "later_war"]),
     ],
 )
-def test_from_version_15_an_answer_on_timing_names_the_weight_of_a_later_war(changes, expected, model_15):
+def test_from_version_15_an_answer_on_timing_names_the_weight_of_a_later_war(changes, expected):
     assert assumed(Study(**PLAN), changes) == expected
 
 

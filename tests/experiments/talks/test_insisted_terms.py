@@ -26,13 +26,11 @@ def test_a_term_in_every_package_was_only_a_cost_up_to_version_14(issue, option)
     assert issue not in refused(**{f"table.{issue}": option, "model_version": 14})
 
 
-@pytest.mark.usefixtures("model_15")
 def test_an_issue_that_is_off_the_table_is_no_refusal():
     assert refused(**{"talks.on_the_table": "line deployment"}) == {"line", "deployment"}
 
 
 @pytest.mark.slow
-@pytest.mark.usefixtures("model_15")
 @pytest.mark.parametrize(("issue", "option"), INSISTED)
 def test_talks_that_insist_on_a_package_that_is_ruled_out_never_agree(issue, option):
     ruled_out = ceasefire.evaluate_package({issue: option}, settings=SMALL, runs=4, progress=False)

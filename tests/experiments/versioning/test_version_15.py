@@ -7,7 +7,7 @@ from agents.reasoning.choice import peace_deduction
 from ceasefire.solvers.games.ceasefire_parameters import case_parameters
 from environment.errors import BadInput
 from environment.log import Event
-from environment.parameters import LATER_WAR, RULES_OF_15, SWITCHES
+from environment.parameters import LATER_WAR, RULES_OF_15
 from experiments import compiled
 from experiments.designs.assumption_studies import assumption_ranges
 from experiments.settings.reduced import reduced
@@ -15,15 +15,9 @@ from experiments.settings.scenario import resolve, without_partners, without_res
 from experiments.settings.table import all_settings
 from experiments.uncertainty.parameter_sets import over_sets
 from tests.relations.designs import FIXED_STANCE, NO_BREACH
-from tests.support.next_rules import rules_of_15
 from tests.support.scripted_runs import begins, play
 
 OF_14 = {"model_version": 14}
-
-
-def new(*arguments, **keywords):
-    with rules_of_15():
-        return resolve(*arguments, **keywords)
 
 
 def runs(scenario, count):
@@ -47,7 +41,7 @@ def test_the_switch_is_no_setting_and_changes_the_digest():
     assert RULES_OF_15 not in {setting.key for setting in all_settings()}
     with pytest.raises(BadInput, match="a parameter of a scenario"):
         resolve(settings={RULES_OF_15: 1})
-    assert new().digest() != resolve(settings=OF_14).digest()
+    assert resolve().digest() != resolve(settings=OF_14).digest()
 
 
 @pytest.mark.parametrize("version", range(9, 15))
@@ -59,14 +53,14 @@ def test_earlier_versions_have_the_weight_in_no_digest_or_range_and_refuse_anoth
         resolve(settings={"model_version": version, LATER_WAR: 1})
 
 
-def test_the_weight_is_sampled_exactly_if_the_rules_are_the_default():
-    assert (LATER_WAR in assumption_ranges()) == SWITCHES[RULES_OF_15]
+def test_the_weight_is_sampled_with_the_other_assumptions():
+    assert LATER_WAR in assumption_ranges()
 
 
 @pytest.mark.parametrize("weight", [-1, 1.1])
 def test_no_value_of_the_weight_selects_the_earlier_rule(weight):
     with pytest.raises(BadInput, match="a number from 0 to 1"):
-        new(settings={LATER_WAR: weight})
+        resolve(settings={LATER_WAR: weight})
 
 
 @pytest.mark.slow
@@ -82,7 +76,7 @@ def test_no_value_of_the_weight_selects_the_earlier_rule(weight):
 def test_the_baselines_have_the_runs_of_version_14(framework, settings, baseline):
     then, now = (
         resolve(framework, settings=settings | OF_14),
-        new(framework, settings=settings | {LATER_WAR: 1}),
+        resolve(framework, settings=settings | {LATER_WAR: 1}),
     )
     assert are_identical(runs(baseline(then), 24), runs(baseline(now), 24))
 
@@ -102,7 +96,9 @@ def threshold(settings):
     low, high = 30.0, 94.0
     for _ in range(9):
         value = (low + high) / 2
-        _, outcomes = compiled.run(new(settings=settings | {"abrogation.war_value": value}, days=62), 1, 0)
+        _, outcomes = compiled.run(
+            resolve(settings=settings | {"abrogation.war_value": value}, days=62), 1, 0
+        )
         low, high = (low, value) if outcomes["ending"] == "abrogation" else (value, high)
     return (low + high) / 2
 
@@ -120,7 +116,7 @@ def test_a_signature_just_before_a_review_moves_the_threshold_for_war_by_the_cos
 @pytest.mark.slow
 def test_a_weight_of_0_removes_only_foresight_whereas_no_later_war_also_removes_discounting():
     def alone(settings):
-        return runs(new("ukraine-acts", settings={"payoff.discount_per_year": 0.5} | settings), 16)
+        return runs(resolve("ukraine-acts", settings={"payoff.discount_per_year": 0.5} | settings), 16)
 
     assert are_identical(alone({}), alone({LATER_WAR: 0}))
     assert not are_identical(alone({}), alone({"payoff.peace_ends": 0}))
@@ -131,8 +127,8 @@ def test_a_weight_of_0_removes_only_foresight_whereas_no_later_war_also_removes_
 
 @pytest.mark.slow
 def test_more_soldiers_on_the_line_deter_more_even_if_they_must_build_up():
-    few = new("forward-tripwire", settings={"troops": 1000, "framework.deployment.half_life_days": 0})
-    assert survival(new("forward-tripwire", settings={"troops": 300_000})) > survival(few) + 0.1
+    few = resolve("forward-tripwire", settings={"troops": 1000, "framework.deployment.half_life_days": 0})
+    assert survival(resolve("forward-tripwire", settings={"troops": 300_000})) > survival(few) + 0.1
 
 
 def responses_to_war(opens_hours, *acts, **settings):
@@ -143,13 +139,13 @@ def responses_to_war(opens_hours, *acts, **settings):
     return [row.x for row in run.find(Event.WAR_ANSWERED, tier=3)]
 
 
-def test_a_tier_joins_a_new_war_only_if_it_opens_and_arrives_within_the_wait(model_15):
+def test_a_tier_joins_a_new_war_only_if_it_opens_and_arrives_within_the_wait():
     war = {"rules.russia": "rational", "abrogation.war_value": 1e6, "endings.review_days": 1}
     assert responses_to_war(620, **war) == [1.0]
     assert responses_to_war(621, **war) == [0.0]
 
 
-def test_forces_that_are_on_their_way_at_a_collapse_keep_the_whole_wait(model_15):
+def test_forces_that_are_on_their_way_at_a_collapse_keep_the_whole_wait():
     """They are called at hour 72, the cease-fire collapses at 120, and they arrive at 172."""
     unhalted = {"halting.protected_hours": 0, "halting.by_ukraine": 0, "measures.denial": 0}
     assert responses_to_war(72, begins(0), **unhalted | {"beliefs.waits_in_war_hours": 60}) == [1.0]
@@ -158,7 +154,7 @@ def test_forces_that_are_on_their_way_at_a_collapse_keep_the_whole_wait(model_15
 # The solvers
 
 
-def test_the_exact_solver_refuses_a_resized_force_on_the_line_and_the_game_tree_follows_it(model_15):
+def test_the_exact_solver_refuses_a_resized_force_on_the_line_and_the_game_tree_follows_it():
     larger = {"troops": 45_000}
     with pytest.raises(BadInput, match=r"troops.*only 22500 on the contact line"):
         reduced("forward-tripwire", larger)
@@ -167,7 +163,7 @@ def test_the_exact_solver_refuses_a_resized_force_on_the_line_and_the_game_tree_
 
 
 @pytest.mark.parametrize("solver", [reduced, lambda settings: case_parameters(resolve(settings=settings))])
-def test_the_solvers_refuse_another_weight_of_a_later_war(solver, model_15):
+def test_the_solvers_refuse_another_weight_of_a_later_war(solver):
     solver(settings={})
     with pytest.raises(BadInput, match=r"later_war.*only 0.5"):
         solver(settings={LATER_WAR: 1})
