@@ -3,7 +3,7 @@
 == Limits <sec-limits>
 
 *The evidence is thin.* Survival is fitted to truces in civil wars, nearly all of which had lasted a month, and nothing about the partners is calibrated. Varying the inputs guards against wrong values, but not against a mechanism that we omitted or a range that is too narrow. The calibration uses how long cease-fires lasted, not how they ended, so the
-balance of collapses and renunciations, and with it the share of each part of the plan, is weakly constrained. Several values were chosen after seeing results, including the timing of the strategic reviews, the value of fire during an
+balance of collapses and renunciations, and with it the share of each part of the plan, is weakly constrained. Several values were chosen after seeing results, including the weight of a later war, the timing of the strategic reviews, the value of fire during an
 incursion, the limit on how much earlier breaches rally the partners, and the value of US backing to Ukraine. The plan itself is known only from press reports, which differ. A language model wrote the code and this text, chose the assumed values and their ranges, and selected and coded historical cases. These and all reviews of this work are _model-labelled_: no expert has checked them.
 
 *Some defaults lie at the edge of their range,* for lack of a sourced value. Russia signs in good faith, its motives are the same in every cease-fire, and partners do not tire in quiet periods. #claim("edges")

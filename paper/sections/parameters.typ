@@ -17,9 +17,9 @@
   ([Punishment: strikes (third tier)], "measures.coordinated_strikes.punishment"),
   ([Punishment: sanctions (third tier)], "measures.sanctions.punishment"),
   ([Punishment: land force (second tier)], "measures.reassurance_force_land.punishment"),
+  ([Denial per hour: strikes], "measures.coordinated_strikes.denial"),
 )
 #let others = (
-  ([Denial per hour: strikes], "measures.coordinated_strikes.denial"),
   ([Denial per hour: land force], "measures.reassurance_force_land.denial"),
   ([Denial per hour: Ukraine’s action], "measures.local_action.denial"),
   ([Weight $N$ of the initial belief], "beliefs.strength"),
@@ -27,8 +27,10 @@
   ([Spread of Russia’s motives], "opportunities.motive_spread"),
   ([Payoff of direct war, in $C$ and $K$], "payoff.direct_war"),
   ([Precision $lambda$], "abrogation.precision"),
+  ([Weight $theta$ of a later war], "payoff.later_war"),
   ([Expected end of a peace $h$, per year], "payoff.peace_ends"),
   ([Wait for a force, hours], "beliefs.waits_hours"),
+  ([Wait for help in a war, hours], "beliefs.waits_in_war_hours"),
   ([Time to collapse, hours], "endings.collapse_hours"),
   ([Time between reviews, days], "endings.review_days"),
   ([Ukraine’s effect on a major attack], "halting.local_in_attack"),

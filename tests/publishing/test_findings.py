@@ -9,6 +9,7 @@ from collections import defaultdict
 from dataclasses import replace
 from types import SimpleNamespace
 
+import pandas as pd
 import pytest
 
 from analysis.estimation.estimate_table import UKRAINE_ALONE
@@ -356,11 +357,14 @@ def test_halved_pressure_differs_from_the_built_in_study_only_in_the_penalty():
         assert halved.settings_at(row) == (framework, settings)
 
 
-def test_the_papers_talks_are_a_subset_of_the_built_in_study():
-    own, whole = load_study(ROOT / "paper" / "commitment.toml"), load_study("commitment")
-    assert all(row in whole.rows() for row in own.rows())
-    apart = {"parameters", "figure"}
-    assert own.model_dump(exclude=apart) == whole.model_dump(exclude=apart)
+@pytest.mark.slow
+def test_the_guarantee_called_the_choice_has_the_terms_that_the_published_search_chose():
+    options = load_study("choices")
+    rows = pd.read_csv(ROOT / "docs/findings/estimates/choices.csv")
+    [chosen] = rows.loc[rows["chosen"], "option"].unique()
+    terms = {label: settings for factor in options.named.values() for label, settings in factor.items()}
+    expected = {key: value for label in chosen.split("; ") for key, value in terms[label].items()}
+    assert load_study(ROOT / "paper" / "guarantees.toml").named["guarantee"]["choice"] == expected
 
 
 def test_a_failed_step_raises_an_error_with_its_command(results, monkeypatch):

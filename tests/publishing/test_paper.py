@@ -76,8 +76,6 @@ from tests.support.typst_prose import Prose, prose
 
 pytestmark = pytest.mark.long_fixtures("home")
 RUNS = 4
-TALKS = ("agreed", "agreed_with_response", "zone_with_response", "accepts_ukraine_with_response")
-TALKS = (*TALKS, "accepts_russia_with_response", "agreed_with_troops", "zone_exists")
 OTHER_RESULTS = {
     "validation": "name,pattern,what,target_low,target_high,unit,ours,low,high,median,post_low,post_high,use,verdict\n"
     "recorded,P1,records a day,260,1100,records/d,644.2,635,654,640,500,800,fitted,inside\n"
@@ -92,19 +90,14 @@ OTHER_RESULTS = {
     "fire_major,P7,major,0.117,0.546,share,0.4,0.3,0.5,,,,held out,inside\n",
     "signs": "name,outcome,expected,violator,difference,low,high,verdict\n"
     "one,violence,falls,marginally,-2,-3,-1,as expected\ntwo,violence,rises,strongly,-8,-12,-5,WRONG\n",
-    "commitment": f"parameter,value,runs,{','.join(f'{n},{n}_low,{n}_high' for n in TALKS)}\n"
-    + "".join(
-        f"reliability;russia,{reliability};{stance},9,{','.join([shares] * len(TALKS))}\n"
-        for reliability, shares in ((0, "0.2,0.1,0.3"), (0.41, "0.4,0.3,0.5"), (1, "0.6,0.5,0.7"))
-        for stance in ("firm", "flexible")
-    ),
+    "guarantees": "runs\n9\n",
     "all-assumptions": "quantity,mean,low,high,median,p05,p95,sets,runs\n"
     "contribution,0.1,0.08,0.12,0.03,-0.04,0.53,400,40\ngain,0.2,0.17,0.23,0.14,-0.03,0.75,400,40\n"
     "holds-monitoring-only,0.5,0.45,0.55,0.5,0.1,0.9,400,40\n"
     "war,0.011,0.009,0.013,0.005,0,0.041,400,40\nharm,0.025,0.01,0.04,,,,400,40\nhelp,0.4,0.35,0.45,,,,400,40\n",
 }
 """Invented CSV results of validation and talks, which would be slow to simulate."""
-OTHER_RESULTS |= dict.fromkeys(("pressure", *PRESSURE_CHECKS), OTHER_RESULTS["commitment"])
+OTHER_RESULTS |= dict.fromkeys(("pressure", *PRESSURE_CHECKS), OTHER_RESULTS["guarantees"])
 OTHER_RESULTS["contribution-drivers"] = (
     SOURCES.parent / "docs/findings/estimates/contribution-drivers.csv"
 ).read_text("utf-8")
@@ -143,7 +136,7 @@ def home(tmp_path_factory):
     for name, text in OTHER_RESULTS.items():
         (folder / name).mkdir()
         (folder / name / plan.other_results[name].file).write_text(text, encoding="utf-8")
-    for name in filter(plan.questions_of, (*VARIED_ASSUMPTIONS, "pressure", *PRESSURE_CHECKS)):
+    for name in filter(plan.questions_of, (*VARIED_ASSUMPTIONS, "guarantees", "pressure", *PRESSURE_CHECKS)):
         shutil.copy(SOURCES.parent / "docs/findings/estimates" / answers_file(name), folder / name)
     (folder / "validation" / "other-ceasefires.csv").write_text(OTHER_CEASEFIRES, encoding="utf-8")
     shutil.copy(SOURCES.parent / "docs/findings/estimates/enforcers.csv", folder / "validation")
@@ -159,7 +152,7 @@ def home(tmp_path_factory):
     endings += "renounced_by_ukraine,0,0,0\ndirect_war,0.01,0,0.02\n"
     (folder / "all-assumptions" / "harm-endings.csv").write_text(endings, encoding="utf-8")
     words = 'title = "Talks"\nquestion = "Who accepts?"\nruns = 9\n'
-    (folder / "commitment" / "study.toml").write_text(words, encoding="utf-8")
+    (folder / "guarantees" / "study.toml").write_text(words, encoding="utf-8")
     return folder
 
 
@@ -205,7 +198,7 @@ def test_the_paper_is_built_from_a_reduced_sweep(built):
     figures = {name for name in built.files if name.startswith("figures/")}
     assert len(figures) == 5 * 3
     assert {name.rpartition(".")[2] for name in figures} == {"svg", "png", "pdf"}
-    for table in ("validation", "validation.others", "signs", "commitment", "earlier"):
+    for table in ("validation", "validation.others", "signs", "finding-guarantees", "earlier"):
         assert built.files[f"tables/{table}.csv"].count(b"\n") > 1
     for table in ("reliability", "frameworks", "assumptions", "claims", "studies", "contrasts"):
         assert built.files[f"tables/{table}.csv"].count(b"\n") > 5
@@ -391,16 +384,15 @@ def test_a_number_has_the_same_value_in_the_paper_and_in_the_report_of_its_study
 
 
 def test_numbers_of_every_kind_of_step_can_be_traced(built, home, tmp_path):
-    assert (built.numbers["reliability.pairs"].value, built.numbers["commitment.pairs"].value) == (RUNS, 9)
-    assert built.numbers["commitment.agreed_with_response.1.firm"].interval == "[0.50, 0.70]"
-    for name in ("violations", "commitment", "doubts"):
+    assert (built.numbers["reliability.pairs"].value, built.numbers["guarantees.pairs"].value) == (RUNS, 9)
+    for name in ("violations", "guarantees", "doubts"):
         shutil.copytree(home / name, tmp_path / name)
     write_paper(built.files, tmp_path / "paper")
     for name in (
         "violations.pairs",
         "violations.level.1",
         "violations.holds.marginally.defaults",
-        "commitment.agreed_with_response.1.firm",
+        "guarantees.firm.lasting_agreement.plan",
         "doubts.posterior.added.sharing-0",
     ):
         done = CliRunner().invoke(ceasefire.main, ["trace", name, "--report", str(tmp_path / "paper")])
@@ -612,7 +604,7 @@ def test_stored_runs_reproduce_the_findings_even_if_a_study_was_retitled(
 FINDINGS = {finding["name"]: finding for finding in PAGE["findings"]}
 SMALL_STUDIES = {
     "whole": ["all-assumptions", "fast-partners"],
-    "talks": ["commitment"],
+    "guarantees": ["guarantees"],
     "pressure": ["pressure"],
     "drivers": ["contribution-drivers"],
 }
@@ -744,18 +736,18 @@ def test_runs_at_fixed_parameters_and_runs_of_another_study_are_refused(name, fo
 
 def test_stored_talks_of_another_model_version_are_refused(results, tmp_path):
     own = PaperResults(results.plan, tmp_path, RUNS)
-    own.folder("commitment").mkdir()
-    shutil.copy(results.folder("deadlines") / "provenance.json", own.folder("commitment"))
-    refuse_other_model(own, "commitment")
-    file = own.folder("commitment") / "provenance.json"
+    own.folder("guarantees").mkdir()
+    shutil.copy(results.folder("deadlines") / "provenance.json", own.folder("guarantees"))
+    refuse_other_model(own, "guarantees")
+    file = own.folder("guarantees") / "provenance.json"
     data = json.loads(file.read_text(encoding="utf-8"))
     file.write_text(json.dumps(data | {"rules": "0" * 64}), encoding="utf-8")  # as after editing a comment
-    refuse_other_model(own, "commitment")
+    refuse_other_model(own, "guarantees")
     file.write_text(json.dumps(data | {"semantics": 1}), encoding="utf-8")
     with pytest.raises(
-        BadInput, match=r"commitment: got 'runs from another model version'.*sweep paper/commitment"
+        BadInput, match=r"guarantees: got 'runs from another model version'.*sweep paper/guarantees"
     ):
-        refuse_other_model(own, "commitment")
+        refuse_other_model(own, "guarantees")
 
 
 def test_a_paper_does_not_overwrite_the_results_of_a_study(home):
@@ -790,7 +782,7 @@ def test_every_name_in_the_text_exists(built):
         absent = {name for name in used if name.split(".")[0] not in data["there"] and name not in data[kind]}
         assert {name.split(".")[0] for name in absent} <= {
             "validation",
-            "commitment",
+            "guarantees",
             "signs",
         }
 

@@ -21,6 +21,7 @@ from analysis.formats.table_files import csv_text
 from ceasefire.publishing.paper.committed_study import CommittedStudy
 from ceasefire.publishing.paper.plan import (
     CONTRIBUTION_DRIVERS,
+    GUARANTEES,
     PRESSURE,
     PRESSURE_CHECKS,
     VARIED_ASSUMPTIONS,
@@ -90,6 +91,7 @@ class CommittedEstimates(PaperResults):
             *VARIED_ASSUMPTIONS,
             CHOICES,
             CONTRIBUTION_DRIVERS,
+            GUARANTEES,
             PRESSURE,
             *PRESSURE_CHECKS,
             *VARIED_TERMS.values(),

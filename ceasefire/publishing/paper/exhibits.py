@@ -12,7 +12,7 @@ from typing import Any
 import pandas as pd
 
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.estimation.point_columns import JOIN, Row, cell
+from analysis.estimation.point_columns import Row, cell
 from analysis.evidence.patterns import NOT_COMPARED
 from analysis.formats.tables import Table, text_table
 from analysis.results.study_results import Results
@@ -28,7 +28,6 @@ from ceasefire.publishing.paper.plan import (
     LEARNING,
     SIGNS,
     SOURCES,
-    TALKS,
     UNITED_STATES,
     VALIDATION,
     PaperResults,
@@ -98,12 +97,9 @@ def paper_tables(
         "closed-forms": text_table(("reliability", "R₂ at fixed parameters"), "rl", strengths),
     }
     for name, about in BY_POINT.items():
-        if name in studies:
-            places = [[cell(value) for value in row.values()] for row in studies[name].study.rows()]
-        elif results.is_stored(name):
-            places = [row["value"].split(JOIN) for row in _rows(results.table(TALKS))]
-        else:
+        if name not in studies:
             continue
+        places = [[cell(value) for value in row.values()] for row in studies[name].study.rows()]
         keys = [key.split(".") for key in about["columns"].values()]
         rows = [[*place, *(text(name, *key, *place) for key in keys)] for place in places]
         tables[name] = text_table((*about["places"], *about["columns"]), about["align"], rows)

@@ -36,7 +36,6 @@ if TYPE_CHECKING:
 
 FROM_RUNS = "the runs"
 """The source of a number that no file holds."""
-TALKS_TABLES = ("talks-agreement", "talks-acceptance", "talks-without")
 DECLARED = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 BEFORE = "_before"
 """The suffix of columns that describe the monitoring-only baseline."""
@@ -83,13 +82,6 @@ class Column:
 def columns_of(table: str) -> list[Column]:
     """Return the columns that measured_numbers.toml declares for a table."""
     return [Column(key, **fields) for key, fields in DECLARED["columns"][table].items()]
-
-
-def talks_columns(table: str) -> list[Column]:
-    """Return the columns of a table about talks, with their intervals."""
-    return [
-        replace(column, interval=(f"{column.key}_low", f"{column.key}_high")) for column in columns_of(table)
-    ]
 
 
 def filled(frame: pd.DataFrame, columns: Sequence[Column]) -> list[Column]:

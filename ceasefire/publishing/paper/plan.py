@@ -40,7 +40,7 @@ SOURCES = ROOT / "paper"
 PLAN_FILE = "paper.toml"
 RESULTS = "results/paper"
 """The default folder of the paper's results. A paper with fewer runs appends ``-RUNS``."""
-VALIDATION, SIGNS, TALKS = "validation", "signs", "commitment"
+VALIDATION, SIGNS, GUARANTEES = "validation", "signs", "guarantees"
 ALL_ASSUMPTIONS, LEARNING = "all-assumptions", "learning"
 PRESSURE = "pressure"
 PRESSURE_CHECKS = ("pressure-second-seed", "pressure-halved")
@@ -58,7 +58,7 @@ VARIED_ASSUMPTIONS = (ALL_ASSUMPTIONS, "fast-partners", "fast-partners-same-moti
 OTHERS = (
     VALIDATION,
     SIGNS,
-    TALKS,
+    GUARANTEES,
     PRESSURE,
     *PRESSURE_CHECKS,
     *VARIED_TERMS.values(),

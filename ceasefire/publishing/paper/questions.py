@@ -90,9 +90,9 @@ def _parts(question: PaperQuestion, answer: Result) -> Iterator[tuple[object, Es
     assert isinstance(answer, QuantityResults)
     for row in answer.estimate_rows():
         yield name_of(row.quantity, row.factors[question.across]), row.estimate
-    for effect in answer.main_effects().to_dict("records"):
+    for effect in answer.main_effects(by_case=True).to_dict("records"):
         change = Estimate(effect["change"], effect["low"], effect["high"], effect["mc_error"])
-        yield name_of(effect["quantity"], effect["end"], CHANGE), change
+        yield name_of(effect.get("quantity", question.quantity), effect["end"], CHANGE), change
 
 
 def _quantity(question: PaperQuestion) -> Asked | list[str]:
