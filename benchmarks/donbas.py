@@ -57,7 +57,7 @@ PROTOCOL_DAYS = 140
 """Upper bound on the duration of the Minsk Protocol, which collapsed in January 2015."""
 MINSK_II_YEARS = 7
 """Time from Minsk II to the invasion of February 2022."""
-FIRST_PREDICTION = 10
+EARLY_PREDICTION = 10
 """Model version of the last recorded prediction whose baseline is days 1 to 14."""
 LAST_DAY = AFTER_WIND_DOWN.looks[-1]
 DRAWS = 250
@@ -69,7 +69,7 @@ The data count only events in which someone died, so the later truces have small
 
 **Violence fell further after both Minsk agreements than in the model.** Both followed open war, whereas the model's pre-truce period has none. That does not explain the miss in 2020.
 
-**The first [recorded prediction](predictions/prediction-{version}.md) fails on both agreements**, because its baseline, days 1 to 14, includes the last days of open war.
+**The [recorded prediction of 28 December 2026](predictions/prediction-{version}.md) fails on both agreements**, because its baseline, days 1 to 14, includes the last days of open war.
 In the next two weeks, fatal events fell by {falls[0]:.0%} and {falls[1]:.0%}, whereas the model's violations rise by a median of {rise:.0%}.
 In hindsight, the misses disappear if the baseline starts on day {starts[0]} and on day {starts[1]}, respectively.
 Two fairer tests, a later baseline and the duration, were declared after the first miss:
@@ -77,7 +77,7 @@ Two fairer tests, a later baseline and the duration, were declared after the fir
 {tests}
 
 Brackets give the model's 95% range. Both agreements pass the fairer tests, but these are weak and not blind. Days 15 to 28 have only {events[0]} and {events[1]} events,
-Minsk II was violated from its first day, and the model was calibrated to monitors' counts from its later years. The [second prediction](predictions/prediction.md) uses the later baseline.
+Minsk II was violated from its first day, and the model was calibrated to monitors' counts from its later years. The [prediction of 4 January 2027](predictions/prediction.md) uses the later baseline.
 
 **The model cannot test whether Minsk failed for lack of enforcement**, because it assumes that enforcement deters.
 
@@ -160,15 +160,15 @@ def level(daily: Sequence[int], baseline: Baseline) -> float:
 
 
 def predicted_range(daily: Sequence[int]) -> list[float]:
-    """Return the first prediction's 95% range of the level, for a source as sparse as these daily events."""
+    """Return the 95% range of the level by `EARLY_PREDICTION`, for a source as sparse as these daily events."""
     size = max(size for size in SIZES if size <= baseline_events(daily, FIRST_WEEKS))
-    case = case_of(stored(REGISTERED[FIRST_PREDICTION]), FRAMEWORK, GOOD_FAITH, FIRST_WEEKS.looks[-1], size)
+    case = case_of(stored(REGISTERED[EARLY_PREDICTION]), FRAMEWORK, GOOD_FAITH, FIRST_WEEKS.looks[-1], size)
     low, _, high = case["ranges"]["level"]
     return [low, high]
 
 
 def first_fitting_start(daily: Sequence[int]) -> int:
-    """Return the earliest start of the first prediction's baseline at which the level is inside its range."""
+    """Return the earliest start of `EARLY_PREDICTION`'s baseline at which the level is inside its range."""
     low, high = predicted_range(daily)
     starts = range(FIRST_WEEKS.first, FIRST_WEEKS.last + 1)
     return next(day for day in starts if low <= level(daily, Baseline(day, FIRST_WEEKS.last)) <= high)
@@ -184,7 +184,7 @@ def section(record: Record) -> str:
     heads = ("truce", "fatal events a day before it", "verdict")
     return SECTION.format(
         verdicts=tabulate(verdicts, heads, "github", disable_numparse=True),
-        version=FIRST_PREDICTION,
+        version=EARLY_PREDICTION,
         falls=[-early_change(each) for each in daily],
         starts=[first_fitting_start(each) for each in daily],
         rise=record["model"]["rise"],
@@ -196,7 +196,7 @@ def section(record: Record) -> str:
 
 def _tests_table(daily: Sequence[Sequence[int]], model: Record) -> str:
     rows = [
-        _level_row("first prediction", FIRST_WEEKS, daily, [predicted_range(each) for each in daily]),
+        _level_row("as predicted", FIRST_WEEKS, daily, [predicted_range(each) for each in daily]),
         _level_row("later baseline", AFTER_WIND_DOWN, daily, model["levels"]),
         [
             "duration",

@@ -48,6 +48,19 @@ COMMANDS = {
     "outlook": Feature(f"outlook --day 60 --runs SIZE {ONE}", 400, 4000),
     "talks": Feature("talks --seed 5 SIZE", "", "--set reliability=0.55"),
     "package": Feature("talks --package line=zone,deployment=rear --runs SIZE", 40, 1000),
+    "best-package": Feature(
+        "talks --package best SIZE", "--runs 40", "--set russia_position=flexible --runs 1000"
+    ),
+    "guarantees": Feature(
+        f"compare SIZE --quantity lasting_agreement {OUT}",
+        "plan snapback --runs 20",
+        "plan multi-tier-europe collective-defence snapback --runs 400",
+    ),
+    "own-guarantee": Feature(
+        f"sweep --vary framework.tier_3.decision=lead,each --quantity lasting_agreement --runs SIZE {OUT}",
+        20,
+        200,
+    ),
     "talks-sweep": Feature(f"sweep --vary talks.pressure=0.1,0.3 --runs SIZE {OUT}", 4, 32),
     "effects": Feature("effects study", large="", needs="sweep"),
     "effects-out": Feature("effects study --out exported", large="", needs="sweep"),
@@ -57,7 +70,7 @@ COMMANDS = {
     "why": Feature(f"effects study --why --quantity major_attacks --runs SIZE {ONE}", 20, 200, "sweep"),
     "report": Feature("report study", large="", needs="compare"),
     "memo": Feature("report study --memo", large="", needs="sweep"),
-    "trace": Feature("trace compare.estimate-holds.multi-tier --report study", large="", needs="report"),
+    "trace": Feature("trace compare.survival.multi-tier --report study", large="", needs="report"),
     "verify": Feature("verify study", large="", needs="sweep"),
     "brief": Feature(f"brief snapback --runs SIZE {ONE}", 20, 100),
     "solve": Feature("solve --framework SIZE --runs 20", "observe-only", "snapback"),
