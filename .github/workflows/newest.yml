@@ -22,7 +22,7 @@ jobs:
         with:
           python-version: "3.12"
       - name: Install with pip
-        run: python -m pip install . && python -m pip list
+        run: python -m pip install ".[app,report,design,game,cluster,calibration]" && python -m pip list
       - name: Run the main commands and a Mesa model
         working-directory: ${{ runner.temp }}  # so that the installed package runs, not the checkout
         env:
@@ -35,3 +35,6 @@ jobs:
           ceasefire compare multi-tier --runs 4 --days 60 --out comparison
           ceasefire report comparison --memo
           python -c "import ceasefire; ceasefire.CeasefireModel(days=30).run_model()"
+          python -c "import ceasefire; ceasefire.game.SeatEnv('russia', days=30).reset(seed=1)"
+          python -c "import ceasefire.page.mesa"
+          ceasefire report comparison

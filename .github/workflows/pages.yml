@@ -32,7 +32,7 @@ jobs:
       - name: Install
         run: python -m pip install uv && python -m uv sync --all-extras --group docs
       - name: Build the site
-        run: python -m uv run --no-sync python -m docs.build --with-app
+        run: python -m uv run --no-sync python -m docs.build --stored --with-app
       - name: Export the web app
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
