@@ -153,8 +153,10 @@ def test_a_wrong_command_in_a_guide_would_fail(line: str, reader_folder) -> None
         run_small(line.split())
 
 
-def test_the_readme_is_short() -> None:
-    assert len(text("README.md").split()) <= 850
+def test_the_first_screen_of_the_readme_has_the_question_a_chart_and_the_two_commands() -> None:
+    screen = "\n".join(text("README.md").splitlines()[:18])
+    assert "?**" in screen and screen.count("![") == 1
+    assert re.findall(r"(?m)^\./run (.+?)  ", screen) == ["ceasefire sweep reliability", "pytest"]
 
 
 @pytest.mark.long
@@ -195,6 +197,8 @@ def test_the_commands_of_the_readme_run(reader_folder) -> None:
 
 def at_small_size(function, *arguments, **options):
     """Call `compare` or `sweep` with eight short runs, whatever size the example asks for."""
+    if options.get("quantity") == "lasting_agreement":
+        return function(*arguments, **options | {"runs": 8, "settings": {"worth.runs": 2}, "workers": 1})
     return function(*arguments, **options | {"runs": 8, "days": 100, "workers": 1})
 
 

@@ -127,7 +127,7 @@ def test_no_sentence_prints_a_monte_carlo_interval():
 
 def test_the_code_of_the_findings_uses_only_the_public_interface():
     reference = (ROOT / "docs/reference/api.md").read_text("utf-8")
-    of_pandas, in_docstrings = {"query", "to_string"}, {"folder"}
+    of_pandas, in_docstrings = {"query", "to_string", "drop_duplicates", "to_dict"}, {"folder"}
     public = {*re.findall(r"`(?:ceasefire\.)?(\w+)`", reference), *of_pandas, *in_docstrings}
     for finding in TEXTS["findings"]:
         nodes = ast.walk(ast.parse(finding["code"]))

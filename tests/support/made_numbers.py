@@ -34,7 +34,7 @@ LEVELS = (
     "missed",
     "late",
     "no-attack",
-    "commitment",
+    "guarantees",
     "validation",
     "strength",
 )
