@@ -17,7 +17,7 @@ moral hazard or entrapment @snyder1984. Ukraine hardly ever renounces a cease-fi
 *Russia's learning is simple.* It starts out knowing the partners' reliability, and no data estimate how fast it would revise that belief. Russia never violates in order to learn, and does not tell one partner from another, so Europe's responses vouch for the United States.
 It weighs attacks and war separately (@sec-parts). Partners cannot free-ride.
 
-*Preventive war is built in.* If Russia foresees a late guarantee, @eq-window makes it strike first, and a firmer guarantee strengthens that motive. This bears on a late or slowly built guarantee, and works against the plan.
+*The weight of a later war is assumed.* Nothing estimates it (@eq-window), yet it moves the partners' contribution (@sec-findings) and decides whether a late or slowly built guarantee can do harm (@sec-treaty).
 
 *Much is left out:* casualties, nuclear escalation, the economy, public opinion and winter. A force's effect is assumed to be proportional to its size, so the model cannot say how many troops are needed.
 Only partners that exchange fire can be drawn into war, so both baselines have no risk of direct war by assumption. The odds of direct war multiply a general rate for disputes by assumed factors, and are untested against a nuclear power. The model's subject is a war in which people die. It is not for predicting what a government will do, for military planning, or for arguing that a
