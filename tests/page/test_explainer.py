@@ -52,7 +52,7 @@ def test_the_committed_estimates_support_the_articles_words(answers):
     assert lesser["plan"].value == pytest.approx(lesser["alone"].value, rel=0.02)
     whole, *parts = found["parts"].values()
     assert whole.value == pytest.approx(answers["questions"]["plan"]["best"]["added"][0], abs=1e-6)
-    assert [part.value / whole.value for part in parts] == pytest.approx([0.5, 0.5], abs=0.1)
+    assert [part.value / whole.value for part in parts] == pytest.approx([0.6, 0.4], abs=0.05)
     for with_help, without in (found["slow"], found["committed"]):
         assert 0 < without.value < with_help.value / 2
     better, absent = found["monitoring"]

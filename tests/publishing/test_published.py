@@ -193,7 +193,7 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
             0.15,
         ),
         ("parts-lead", "parts.contribution.on-time.almost-none", 0.03),
-        ("firmness-lead", "help-in-war.versus.holds.without.reliable", 0.04),
+        ("firmness-lead", "help-in-war.versus.holds.with.reliable", -0.04),
         ("monitoring-lead", "monitoring.versus.holds.no-monitors.defaults", 0.05),
         ("drivers-lead", "contribution-drivers.total.reliability", 0.2),
         ("separate", "partners.versus.holds.as-one", 0.03),
@@ -205,7 +205,9 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
         ("treaty-review", "frequent-reviews.versus.holds.late-30", 0.1),
         ("terms-lead", "treaty.versus.holds.few", -0.1),
         ("pressure-lead", "pressure-second-seed.firm-line.agreed.none.change", 0.1),
-        ("arming-lead", "arming.break-even", 0.1),
+        ("arming-lead", "arming.break-even", -0.3),
+        ("guarantees-lead", "guarantees.flexible.lasting_agreement.plan.change", 0.1),
+        ("guarantees-land", "guarantees.firm.leaves_donetsk.snapback", -0.01),
     ],
 )
 def test_a_size_that_is_given_in_words_is_withdrawn_if_its_number_moves(paper, claim, name, shift):

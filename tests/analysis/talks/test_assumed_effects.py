@@ -102,7 +102,7 @@ def test_a_package_of_model_version_13_does_not_name_the_cap():
 
 def test_the_findings_name_every_assumed_effect():
     [sentence] = assumed_effects(SEMANTICS, style=typeset)
-    assert sentence in (ROOT / "docs/findings/further.md").read_text("utf-8")
+    assert sentence in (ROOT / "docs/findings/index.md").read_text("utf-8")
 
 
 @pytest.mark.slow
