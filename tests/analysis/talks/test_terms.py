@@ -268,6 +268,9 @@ def test_an_answer_says_that_russia_bargains_exactly_if_the_model_waives_a_red_l
     draw, outcomes = random.Random(1), set()
     for _ in range(20):
         settings = {"talks.red_lines": draw.choice(["russia", "russia", "russia", "absolute"])}
+        settings["model_version"] = draw.choice(
+            [14, 15]
+        )  # only version 14 waives a term that the user insists on
         for name in draw.sample(["line", "deployment", "sequence", "army"], 2):
             options = [option.name for option in issue_of(name).options]
             settings[f"table.{name}"] = "|".join(draw.sample(options, draw.randint(1, 2)))
