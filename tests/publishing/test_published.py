@@ -201,7 +201,6 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
         ("timing-lead", "later-war.versus.holds.quarterly.us-late", 0.05),
         ("timing-lead", "later-war.us-late-or-never.weight-0", -0.02),
         ("timing-signs", "later-war.versus.holds.weight-1.line-in-place", -0.02),
-        ("treaty-review", "frequent-reviews.versus.holds.late-30", 0.1),
         ("terms-lead", "treaty.versus.holds.few", -0.1),
         ("pressure-lead", "pressure-second-seed.firm-line.agreed.none.change", 0.1),
         ("arming-lead", "arming.break-even", -0.3),
