@@ -254,7 +254,7 @@ def test_changes_named_are_the_largest_clear_ones():
     assert text.index(CHANGES["half believed"].words) < text.index("takes 72 hours on average")
     assert "a year falls by" in text and "it rises by" in text and CHANGES["war likelier"].words not in text
     assert answer_to("war", war_changes=unsure).change.startswith(
-        "these runs cannot tell whether any of the 10 changes tried"
+        "these runs cannot tell whether any of the 12 changes tried"
     )
 
 
@@ -405,7 +405,7 @@ def test_changes_without_an_interval_give_their_estimates_and_say_so():
         "the estimated change in one-year survival is -10.0 percentage points (too few runs for an interval)."
     )
     rough = printed_part("change", war_changes={"repeated breaches": (0.003, math.nan, math.nan)}, **survival)
-    assert rough.startswith("these runs are too few to show whether any of the 10 changes")
+    assert rough.startswith("these runs are too few to show whether any of the 12 changes")
     assert rough.endswith(
         "is +0.30 percentage points, and the estimated change in one-year survival is -10.0 percentage points."
     )
@@ -451,7 +451,7 @@ def test_every_placeholder_in_the_templates_is_defined():
 
 def test_a_briefing_tries_and_names_only_what_its_framework_has():
     plan, *others = (brief_study(name, {}, 50, 1) for name in ("multi-tier", "observe-only", "ukraine-acts"))
-    assert plan.size() == 1 + 7 + 10 and plan.named["case"][AGREED] == {}
+    assert plan.size() == 1 + 7 + 12 and plan.named["case"][AGREED] == {}
     assert [study.size() for study in others] == [1 + 3] * 2
     assert "no other state is bound to respond" in briefing_of("observe-only").lead[0]
     assert not any(

@@ -180,9 +180,11 @@ def test_a_briefing_of_model_version_7_opens_with_its_numbers(tmp_path):
         if is_difference and not old.low < old.high:  # it may have gained an interval
             assert not (new.low > new.value or new.high < new.value), name
             continue
-        # The long side of a skewed interval may have become shorter.
-        assert new.low == pytest.approx(old.low, nan_ok=True) or old.low < new.low < new.value, name
-        assert new.high == pytest.approx(old.high, nan_ok=True) or new.value < new.high < old.high, name
+        # The long side of a skewed interval may have become shorter. A difference's short side now reaches Student's.
+        reach = max(old.high - old.value, old.value - old.low)
+        lowest, highest = (old.value - reach, old.value + reach) if is_difference else (old.low, old.high)
+        assert new.low == pytest.approx(old.low, nan_ok=True) or lowest < new.low < new.value, name
+        assert new.high == pytest.approx(old.high, nan_ok=True) or new.value < new.high < highest, name
     page = written.files["brief.html"].decode()
     assert "at fixed parameters" in page and "model version 7" in page and "calibrated" not in page
 

@@ -52,8 +52,8 @@ def test_the_stored_stakes_allow_the_deals_that_the_manual_describes(stored):
     default, *others = map(len, zones)
     assert zones == [stored.facts.signable(seed, False) for seed in precomputed.stakes()]
     assert seeds.suits_new_player(stored.facts, precomputed.stakes()[0])
-    assert 3 <= default <= 9 and (min(others), max(others)) == (2, 13)
-    assert sum(all(draft.guarantee != "force" for draft in zone) for zone in zones) == 2
+    assert 3 <= default <= 9 and (min(others), max(others)) == (1, 13)
+    assert sum(all(draft.guarantee != "force" for draft in zone) for zone in zones) == 3
     assert not any(seeds.MIDDLE in zone for zone in zones)
 
 

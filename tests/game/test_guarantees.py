@@ -85,7 +85,7 @@ def test_europe_objects_only_if_it_prefers_no_troops_or_support(issue, option, o
 
 @pytest.mark.slow
 def test_signing_uses_the_agreed_guarantee_and_refuses_another():
-    talks = TalksGame(2)
+    talks = TalksGame(12)
     assert talks.propose(*TREATY).europe is None
     assert talks.propose(*TREATY, guarantee="support").agreed
     for conflict in ({"major": "force"}, {"lesser": "decline"}):

@@ -84,11 +84,13 @@ def test_a_stored_combination_equals_a_fresh_comparison(key, tmp_path, monkeypat
         assert STORED[key][name] == pytest.approx([fresh.value, *interval], abs=1e-6)
 
 
-def test_survival_has_no_interval_exactly_where_bad_faith_is_uncertain():
+def test_survival_has_no_interval_only_where_bad_faith_is_uncertain_or_a_gain_is_mostly_noise():
     for key, asked in combinations().items():
         is_uncertain = "bad_faith" in asked["settings"]
         *levels, gain = (STORED[key][name][1:] == [None, None] for name in SURVIVAL)
-        assert levels == [is_uncertain] * 3 and gain == is_uncertain, key
+        _, low, high = STORED[key]["survival_effect"]
+        assert levels == [is_uncertain] * 3, key
+        assert gain == is_uncertain or (gain and low <= 0 <= high), key
 
 
 @pytest.mark.long

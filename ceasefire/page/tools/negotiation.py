@@ -28,8 +28,8 @@ from experiments.talks.engine import course, prepare
 from experiments.talks.setting import resolve_talks
 
 DIGITS = 4
-USUAL_CASE = "0.41;firm"
-"""The design point of the published talks that has the default reliability and red lines."""
+USUAL_CASE = "plan;firm;1"
+"""The design point of the published talks that has the default guarantee, red lines and effects of terms."""
 
 
 def talks(data: Mapping[str, Any], progress: Callable[[int, int], None]) -> dict[str, Any]:
@@ -94,11 +94,11 @@ def proposals(demands: Demands) -> list[dict[str, Any]]:
 
 
 def usual_rate() -> str:
-    """Return a sentence on how often talks agree, from the published study at the default reliability."""
-    with (ESTIMATES / "talks.csv").open(encoding="utf-8", newline="") as file:
+    """Return a sentence on how often talks agree, from the published study of guarantees."""
+    with (ESTIMATES / "guarantees.csv").open(encoding="utf-8", newline="") as file:
         [row] = (row for row in csv.DictReader(file) if row["value"] == USUAL_CASE)
     share, low, high = (format_percent(float(row[f"agreed{end}"])) for end in ENDS)
     return (
-        f"In our published study, with this firm Russia but fewer issues on the table, {share} of first attempts "
+        f"In our published study of the plan with this firm Russia, {share} of first attempts "
         f"agree ({MONTE_CARLO} {low} to {high})."
     )

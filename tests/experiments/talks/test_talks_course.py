@@ -220,7 +220,7 @@ def test_a_side_that_loses_trust_refuses_further_talks():
     """Ukraine accepts a permanent cost only while it trusts the guarantee."""
     settings = DISTRUST | {
         "table.line": "current", "talks.uncertainty": "none", "forecast.shift": 0.0, "worth.runs": 128,
-        "table.guarantee": "multi-tier",
+        "table.guarantee": "multi-tier", "payoff.later_war": 0.0,  # or no guarantee deters this Russia
         "stakes.line.current.russia": 1.0, "stakes.line.current.ukraine": 0.0, "talks.parameter_sets": 0,
     }  # fmt: skip
     free = setting_of(settings)
