@@ -171,7 +171,7 @@ def test_a_wrong_link_gets_one_message(context: BrowserContext, one_file: str) -
         f"v=2&seed={SEED}&drafts=00000&doctrine=12&at=story": "not possible",
         f"v=2&seed={SEED}&drafts=0000&at=reply": "drafts",
         f"seed={SEED}&drafts=0000&at=reply": "needs a server",
-        f"v=2&seed={SEED}&drafts=21000&doctrine=12&ceasefire=1&orders=111&at=story": "more orders",
+        f"v=2&seed={SEED}&drafts=21000&doctrine=12&ceasefire=2&orders=111&at=story": "more orders",
         f"v=3&seed={SEED}": "a later release",
         f"seed={SEED}&model=3": "needs a server",
         f"seed={SEED}&model={SEMANTICS + 1}": "a later release",

@@ -99,7 +99,7 @@ def test_the_article_gives_the_readmes_range_for_the_gain():
 def test_the_precomputed_answers_support_the_headings_of_the_curves_and_the_scatter_plot(answers):
     position = answers["grid"]["positions"][USUAL]
     plan, alone = (position["shares"][arm][-1] for arm in ("plan", "acts"))
-    assert plan - alone > 0.01 + position["chance_added"][-1] / 100 and 0.42 < 1 - plan < 0.5
+    assert plan - alone > 0.01 + position["chance_added"][-1] / 100 and 0.46 < 1 - plan < 0.54
     chart = explainer.frameworks_chart(answers["frameworks"])
     assert all(dot["more"][-1] < 0.02 for dot in chart["dots"])
     assert chart["riskiest"]["war"][-2] > 5 * chart["plan"]["war"][-1]

@@ -305,7 +305,7 @@ def test_a_debrief_whose_link_opens_nowhere_else_is_sent_as_a_file(opener, serve
 def test_ask_rounds_a_level_in_one_way_and_draws_its_blocks_on_one_baseline(opener, served):
     page = opener(f"{served.address}#q=cautious")
     level = re.search(r"(\d+) of 100", page.inner_text("#ask-finding"))[1]
-    assert f" {level}%" in page.inner_text("#ask-change li")
+    assert re.search(rf"\b{level}%", page.inner_text("#ask-change li"))
     page.click("#reset")
     for notch in page.locator("[name=response] input:not([value=''])").all():
         notch.check()

@@ -65,7 +65,9 @@ def test_inconclusive_results_give_inconclusive_sentences(kind):
 
 @pytest.mark.slow
 def test_the_quotation_gives_both_levels_without_their_difference_and_then_the_range():
-    pattern = r"In the model, \D* from 65% \D* to 65%\. \D* runs from 10 to 30 \(90% interval\)\."
+    pattern = (
+        r"In the model’s favourable case, \D* from 65% \D* to 65%\. \D* runs from 10 to 30 \(90% interval\)\."
+    )
     assert re.fullmatch(pattern, made_paper("helps").text("quote", "quote-range"))
     assert made_paper("unknown").text("quote-range").endswith("needs more runs for an interval.")
 

@@ -171,7 +171,7 @@ def test_the_web_app_embeds_the_csv_files_as_downloads(tmp_path, monkeypatch):
 def test_the_answer_replaces_the_text_between_the_marks():
     old = f"before\n{HEADLINE_BEGINS}\nold\n{HEADLINE_ENDS}\nafter\n"
     found = with_headline(old, made_paper("helps"), "ceasefire findings")
-    assert found.startswith(f"before\n{HEADLINE_BEGINS}\n> **In the model, the partners raise")
+    assert found.startswith(f"before\n{HEADLINE_BEGINS}\n> **In the model’s favourable case, the partners")
     assert found.endswith(f"{HEADLINE_ENDS}\nafter\n") and "\nold\n" not in found
     assert re.search(r"risk of direct war .*%, or .*% on average if the assumptions vary", found)
     assert "| Monitoring only" not in found

@@ -45,10 +45,6 @@ SECOND_CALLS = Excuse(
     {"response.asks_again": 0},  # the forces of both calls then count for the second
 )
 CHANGING_WILL = Excuse("Political will follows a weekly mean-reverting process", {"cohesion.will_spread": 0})
-INTERPOLATED_DUE = Excuse(
-    "Asking Ukraine beside the partners shifts this interpolation",
-    {"response.doubt": 0, "response.severity": 0},
-)
 FEAR_OF_THE_PROMISED_FORCE = Excuse(
     "A state fears the risk of the whole force that was promised", {"response.war_fear": 0}
 )
@@ -63,7 +59,6 @@ EXCUSES = (
     PLANNED_DECISIONS,
     SECOND_CALLS,
     CHANGING_WILL,
-    INTERPOLATED_DUE,
     FEAR_OF_THE_PROMISED_FORCE,
 )
 

@@ -21,7 +21,6 @@ from tests.relations.pairs import (
     EMPTY,
     EXCUSES,
     GROWTH,
-    INTERPOLATED_DUE,
     MEAN_OVER_TIERS,
     PLANNED_DECISIONS,
     SOLIDARITY,
@@ -142,7 +141,7 @@ SAME = {
     ),
     "an absent US that is asked equals one that is not": absent_us,
     "Ukraine delivers no measure of its partners": excused(
-        ukraine_among_partners, SOLIDARITY, STEPWISE_DEPLOYMENT, INTERPOLATED_DUE
+        ukraine_among_partners, SOLIDARITY, STEPWISE_DEPLOYMENT
     ),
     "partners do not deliver local action": with_measure("local_action"),
     "a tier that never opens equals no tier": excused(
