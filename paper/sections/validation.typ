@@ -22,8 +22,8 @@ the model with Gaussian processes, sample the posterior with an ensemble sampler
 ]
 
 *Minsk.* In the data of the Uppsala Conflict Data Program, fatal events fell further after both Minsk agreements than violations do in the model. Both followed open war, which the model omits and whose last days fell within the cease-fire, whereas simulated violence starts low and rises.
-Our recorded predictions of December 2026, whose baseline is the first two weeks, therefore fail on both. Two measures that we declared after the first miss, the level relative to the third and fourth weeks and the duration, lie within the model's wide ranges, but these are weak tests.
-We keep those predictions, and in the following January recorded another with the later baseline, without an outside timestamp. The miss concerns the course of violence without enforcement, so the model should not be used for the first weeks of a cease-fire; our results compare whole years with and without partners.
+Our earlier recorded predictions, whose baseline is the first two weeks, therefore fail on both. Two measures that we declared after the first miss, the level relative to the third and fourth weeks and the duration, lie within the model's wide ranges, but these are weak tests.
+We keep those predictions, and later recorded another with the later baseline, without an outside timestamp. The miss concerns the course of violence without enforcement, so the model should not be used for the first weeks of a cease-fire; our results compare whole years with and without partners.
 The model cannot test whether Minsk failed for lack of enforcement, because it assumes that enforcement deters.
 
 #if there("signs") [*Directional tests.* We changed single settings and compared the direction of each effect with theory. #claim("signs") The failures concern the speed and cost of attribution, and the number of Ukrainian violations. None varies the partners' commitment, and we draw no conclusion about monitoring here.]

@@ -175,7 +175,7 @@ def test_the_answer_replaces_the_text_between_the_marks():
     assert found.endswith(f"{HEADLINE_ENDS}\nafter\n") and "\nold\n" not in found
     assert re.search(r"risk of direct war .*%, or .*% on average if the assumptions vary", found)
     assert "| Monitoring only" not in found
-    assert found.count("\n| ") == 1 + 6, "the table of survival in other cases"
+    assert found.count("\n| ") == 1 + 8, "the table of survival in other cases"
     assert with_headline(found, made_paper("helps"), "ceasefire findings") == found
 
 
