@@ -1,13 +1,13 @@
 """Check the effects of ranges against direct runs at their ends, and the outlook against fresh runs.
 
-This takes about ten minutes of processor time. The results below are of model version 11.
+This takes about ten minutes of processor time. The results below are of model version 15.
 
 The plan is run with three ranges at the default size, for five seeds. The direct runs fix one setting at each end
-(4,000 runs, another seed). The mean fitted survival is within 2.2 points of them at all six ends.
+(4,000 runs, another seed). The mean fitted survival is within 1.2 points of them at all six ends.
 
 The default outlook is compared with plain frequencies in the event logs of 8,000 runs with another seed. The comparison
 covers survival and direct war under the plan and collective defence, on days 30 and 90, with no major attack or one.
-With a single collective tier in place of the latter, the largest of the 16 differences is 1.1 standard errors.
+The largest of the 16 differences is 1.8 standard errors.
 """
 
 from __future__ import annotations
