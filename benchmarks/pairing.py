@@ -5,7 +5,7 @@ of the two arms. It also reports how much of the paired variance comes from pair
 ``--logs``, it finds the first event at which paired logs differ. benchmarks/README.md has the ratios.
 
 Pairs that end differently limit the gain. A run that ends early counts as open war for the rest of the year, so these
-pairs cause 77 to 100% of the variance.
+pairs cause 80 to 100% of the variance.
 
 If the arms end early with probabilities p and q, the bound for that outcome is (p(1-p) + q(1-q)) / (|p-q| (1-|p-q|)).
 """
