@@ -29,7 +29,7 @@ from experiments.running.plan import POINTS_FILE, PROVENANCE, STUDY_FILE, group_
 from experiments.running.progress import say
 from experiments.running.shards import Fixed, read_shard
 from experiments.storage.checksums import LedgerEntry, describe_damage, read_ledger, scan_ledger
-from experiments.storage.extended import find_runs, relabelled, replications_of
+from experiments.storage.extended import as_written_by, find_runs, relabelled, replications_of
 from experiments.storage.folder import read_provenance
 from experiments.storage.integrity import (
     MOVE,
@@ -118,7 +118,8 @@ class ResultsFolder(OpenedFiles):
             with suppress(OSError, LookupError, ValueError, pa.ArrowException):  # the folder lacks these runs
                 group, wanted = self.groups[group_of(name)], replications_of(name, self.entries[name]["rows"])
                 if runs := find_runs(self.folder, group, wanted, self.provenance.get("own_outcomes", ())):
-                    yield relabelled(runs, self._places[group["group"]])
+                    yield (shard := relabelled(runs, self._places[group["group"]]))
+                    yield as_written_by(shard, self.provenance["versions"]["pyarrow"])
 
     @cached_property
     def _places(self) -> list[Fixed]:

@@ -58,5 +58,13 @@ def relabelled(runs: pa.Table, place: Fixed) -> bytes:
     return shard_bytes(pa.table(columns, metadata=runs.schema.metadata))
 
 
+def as_written_by(shard: bytes, version: str) -> bytes:
+    """Return a new shard with another version of pyarrow in its footer, which is often all that would differ."""
+    import pyarrow as pa
+
+    runs, writer, footer = shard.rpartition(b"parquet-cpp-arrow version ")
+    return runs + writer + footer.replace(pa.__version__.encode(), version.encode(), 1)
+
+
 def _first(shard: Path) -> int:
     return int(shard.stem.rpartition("-")[2])
