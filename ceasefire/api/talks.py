@@ -12,6 +12,7 @@ import mesa  # noqa: F401 - first, since it searches all modules that are loaded
 
 from analysis.results.exports.call import records_call
 from analysis.results.talks.one_negotiation import Negotiation
+from ceasefire.api.attempts import needs_later_attempts, with_attempts_of
 from ceasefire.api.errors import names_arguments
 from ceasefire.api.inputs import FrameworkLike, framework_source, merged_settings, name_or_path
 from ceasefire.api.running import Execution, check_outcomes, results_folder
@@ -41,8 +42,6 @@ CEASEFIRE_SECONDS = 0.009
 """The same for one cease-fire that values a package."""
 LONG_SWEEP = 1000
 """The number of negotiations from which a sweep suggests how to save time."""
-OF_ALL_ATTEMPTS = {"ever_agreed", "agreement_survival", "talks_ground_lost", "days_at_war"}
-"""The quantities that depend on more than the first attempt at talks."""
 
 __all__ = ["Negotiation", "TalksSweep", "talks"]
 
@@ -153,9 +152,7 @@ class TalksSweep:
         self._threads = checked_workers(execution.workers, execution.cluster)
         self._folder = results_folder(execution.out, study, execution.resume)
         self._study = (
-            _with_stored_baselines(resumed_study(study, self._folder), self._folder)
-            if execution.resume
-            else study
+            _as_stored(resumed_study(study, self._folder), self._folder) if execution.resume else study
         )
         self._design = design_of(self._study)
         self._settings = cast("list[Setting]", [group.scenario for group in self._design.groups])
@@ -227,8 +224,8 @@ def _checked_study(study: Study) -> Study:
     return study.model_copy(update=changes)
 
 
-def _with_stored_baselines(study: Study, folder: Path) -> Study:
-    """Return a study with the baselines of the folder that it resumes, unless its answer asks for Ukraine alone."""
+def _as_stored(study: Study, folder: Path) -> Study:
+    """Return a study with the attempts of the folder that it resumes, and its baselines unless it needs others."""
     from analysis.estimation.estimate_table import UKRAINE_ALONE
     from experiments.designs.study import stored_study
 
@@ -236,6 +233,7 @@ def _with_stored_baselines(study: Study, folder: Path) -> Study:
         stored = stored_study(folder)
     except (OSError, CeasefireError):  # resuming starts a missing folder, and reports a damaged one
         return study
+    study = with_attempts_of(stored, study)
     if study.baseline == UKRAINE_ALONE or study.framework != stored.framework:
         return study
     return study.model_copy(update={"ukraine_alone": stored.ukraine_alone})
@@ -243,10 +241,8 @@ def _with_stored_baselines(study: Study, folder: Path) -> Study:
 
 def _has_needless_attempts(study: Study, settings: Sequence[Setting]) -> bool:
     """Return whether a study simulates later attempts at talks, although none of its quantities reads them."""
-    quantities = {study.quantity, *(study.answer.also if study.answer else ())}
-    if quantities & OF_ALL_ATTEMPTS or "talks.meetings" in study.varied():
-        return False
-    return any(int(setting.values["talks.meetings"]) > 1 for setting in settings)
+    has_several = any(int(setting.values["talks.meetings"]) > 1 for setting in settings)
+    return has_several and not needs_later_attempts(study)
 
 
 def _simulate_package_values(settings: Sequence[Setting], negotiations: int, threads: int) -> None:

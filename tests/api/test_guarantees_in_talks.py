@@ -2,6 +2,7 @@
 
 import shutil
 import sys
+from functools import partial
 from zipfile import ZipFile
 
 import pandas as pd
@@ -12,7 +13,7 @@ from analysis.talks.guarantee_notes import THREE_EFFECTS
 from ceasefire.api.running import configured
 from ceasefire.api.sweeps import comparison
 from environment.errors import BadInput
-from experiments.designs.study import load_study
+from experiments.designs.study import load_study, parse_study
 from experiments.storage.old_formats import migrate_study
 from tests.support.command_line import ceasefire as command
 from tests.support.processes import await_that, environment, finish, kill_group, start
@@ -48,6 +49,34 @@ def test_a_comparison_of_guarantees_has_one_attempt_and_records_its_reference():
     assert configured(comparison(("plan",), {"talks.meetings": 3}), quantity=LASTING).settings == {
         "talks.meetings": 3
     }
+
+
+@pytest.mark.parametrize(
+    ("fields", "options", "attempts"),
+    [
+        ({}, {"quantity": LASTING}, 1),
+        ({"parameters": {"russia_position": ["firm", "flexible"]}}, {"quantity": LASTING}, 1),
+        ({}, {"quantity": LASTING, "also": ["agreed"]}, 1),
+        ({}, {"quantity": LASTING, "also": ["ever_agreed"]}, None),
+        ({}, {"quantity": "agreed"}, None),
+        ({"settings": {"talks.meetings": 3}}, {"quantity": LASTING}, 3),
+        ({"parameters": {"talks.meetings": [1, 3]}}, {"quantity": LASTING}, None),
+        ({"kind": "talks", "quantity": LASTING}, {}, None),
+    ],
+)
+def test_a_sweep_for_a_lasting_peace_has_only_the_attempts_that_it_needs(fields, options, attempts):
+    study = parse_study({"parameters": {"framework.tier_3.decision": ["lead", "each"]}, **fields}, "test")
+    assert configured(study, **options).settings.get("talks.meetings") == attempts
+
+
+@pytest.mark.long
+def test_one_attempt_gives_the_answer_of_several_and_resumes_their_folder(tmp_path):
+    sweep = partial(ceasefire.sweep, {"talks.pressure": [0, 0.4]}, settings=FLEXIBLE, runs=8, **QUIET)
+    one = sweep(quantity=LASTING, out=tmp_path / "one")
+    sweep(out=tmp_path / "several")
+    several = sweep(quantity=LASTING, out=tmp_path / "several", resume=True)
+    assert one.runs["trust"].isna().all() and several.runs["trust"].notna().any()  # only later talks have it
+    pd.testing.assert_frame_equal(one.tidy(LASTING), several.tidy(LASTING))
 
 
 def test_a_published_study_keeps_monitoring_only_unless_it_gets_another_guarantee():
