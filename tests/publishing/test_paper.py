@@ -305,7 +305,7 @@ def test_results_of_other_commands_are_read(built):
         '"260 to 1,100 records/d","644 [635, 654]","640 [500, 800]",fitted,met'
     )
     assert patterns[6].endswith(",by construction,missed")
-    assert built.verdicts["talks-lead"].case == 1, "agreement rises with reliability"
+    assert built.verdicts["guarantees-lead"].case == 1, "the published answers of the talks are read"
 
 
 def test_the_result_with_all_assumptions_varied_stands_beside_the_calibrated_one(built):
@@ -375,7 +375,9 @@ def test_a_number_has_the_same_value_in_the_paper_and_in_the_report_of_its_study
     stored = open_results(results.folder(study))
     sections = sections_of(folder_result(stored))
     reported = [number for section in sections for number in section.numbers(stored.study)]
-    cited = (f"{study}.holds.marginally.", f"{study}.attacks.marginally.", f"{study}.effect.")
+    # The paper's effect is on a study's first outcome, and a report's is always on violence.
+    third = "effect" if stored.study.outcomes[0] == "violence" else "lasts"
+    cited = (f"{study}.holds.marginally.", f"{study}.attacks.marginally.", f"{study}.{third}.")
     numbers = [
         each for name, each in built.numbers.items() if name.startswith(cited) and "observe" not in name
     ]
@@ -523,7 +525,7 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
     assert all(finding["asks"] in page for finding in PAGE["findings"])
     answer = readme.read_text("utf-8").split(HEADLINE_BEGINS)[1].split("<!--")[0].strip()
     headline, _, other_cases = answer.partition("\n\n")
-    assert headline.startswith("> **In the model, ")
+    assert headline.startswith("> **In the model’s favourable case, ")
     assert other_cases.partition("\n\n")[0] in page
     assert "| The promise is empty" in other_cases
 
@@ -848,7 +850,7 @@ def test_an_unsupported_claim_fails_a_full_paper_and_is_marked_in_a_reduced_one(
     for name in results.plan.studies:
         (alone / name).symlink_to(results.folder(name), target_is_directory=True)
     made = build_paper(PaperResults(results.plan, alone, RUNS), sources)
-    assert made.verdicts["talks-lead"].verdict == ABSENT
+    assert made.verdicts["guarantees-lead"].verdict == ABSENT
     assert made.verdicts.keys() - built.verdicts.keys() == {"broken"}
     assert made.verdicts["broken"].verdict == UNSUPPORTED
     assert b'"broken"' not in built.files["text/data.json"]
