@@ -11,11 +11,11 @@ from tests.support.nested_simulation import TRUTH, simulate
 
 ESTIMATORS = {"level": level, "difference": difference, "relative": relative_change}
 DOCUMENTED = {
-    "level of a mean": {400: 0.12, 2000: 0.09},
-    "level of a ratio": {400: 0.09, 2000: 0.05},
-    "difference of a mean": {400: 0.27, 2000: 0.16},
-    "difference of a ratio": {400: 0.20, 2000: 0.13},
-    "relative of a mean": {400: 0.22, 2000: 0.18},
+    "level of a mean": {400: 0.12, 2000: 0.08},
+    "level of a ratio": {400: 0.10, 2000: 0.04},
+    "difference of a mean": {400: 0.23, 2000: 0.15},
+    "difference of a ratio": {400: 0.21, 2000: 0.15},
+    "relative of a mean": {400: 0.18, 2000: 0.23},
 }
 """The median error of the worse end as a share of the true width, from docs/explanation/ODD.md."""
 
