@@ -138,7 +138,16 @@ def _deterrence(panels: Sequence[Axes], stored: Results, mechanisms: Results | N
         yield f"fall against {UKRAINE_ALONE} at {reliability:.0%} reliability: {ends}"
     main_result = (MAIN_CASE["arrival_hours"], -_change_in_attacks(stored).value)
     axes.plot(*main_result, "o", color=BLACK, ms=8, mfc="none", mew=0.8)
-    axes.annotate("favourable case", main_result, (6, 4), textcoords="offset points", size=8)
+    leader = {"arrowstyle": "-", "color": BLACK, "lw": 0.6, "shrinkB": 4, "relpos": (1, 1)}
+    axes.annotate(
+        "favourable case",
+        main_result,
+        (-14, -48),
+        textcoords="offset points",
+        ha="right",
+        size=8,
+        arrowprops=leader,
+    )
     if mechanisms is not None:
         yield from _other_waits(axes, mechanisms)
     axes.axhline(0, color=GREY, lw=0.8)
