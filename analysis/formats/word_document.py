@@ -7,6 +7,7 @@ import re
 import textwrap
 from collections.abc import Callable, Sequence
 from datetime import UTC, datetime
+from itertools import accumulate, pairwise
 from typing import TYPE_CHECKING, Any
 
 from docx import Document
@@ -138,8 +139,7 @@ class WordDocument:
 
     def add_box(self, answer: Exhibit) -> None:
         """Add an answer, without its advice and its method, as one table with a border."""
-        widths = _column_widths([answer.heads, *answer.rows]) if answer.rows else [TEXT_WIDTH]
-        box = _Box(self._document, widths)
+        box = _Box(self._document, answer.tables)
         box.add_title(answer.question)
         for part in answer.above():
             box.add_part(part, BODY)
@@ -178,11 +178,12 @@ class WordDocument:
 class _Box:
     """A table with a border, whose rows hold a title, the labelled parts of an answer, and its cases.
 
-    The grid has a column for the labels, one for the rest of the cases' names, and one for each column of numbers.
+    The grid has an edge after the labels, and after every column of each of the answer's `tables`.
     """
 
-    def __init__(self, document: Any, widths: Sequence[float]) -> None:
-        self._grid = [LABEL_WIDTH, widths[0] - LABEL_WIDTH, *widths[1:]]
+    def __init__(self, document: Any, tables: Sequence[Sequence[Sequence[str]]]) -> None:
+        self._edges = sorted({0, LABEL_WIDTH, TEXT_WIDTH}.union(*map(_column_edges, tables)))
+        self._grid = [right - left for left, right in pairwise(self._edges)]
         self._table = document.add_table(rows=0, cols=len(self._grid))
         self._table.autofit = False
         for column, width in zip(self._table.columns, self._grid, strict=True):
@@ -205,7 +206,8 @@ class _Box:
 
     def add_cases(self, heads: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
         """Add a shaded row with the headings, and a row for each case."""
-        spans = [2, *[1] * (len(heads) - 1)]
+        places = map(self._edges.index, _column_edges([heads, *rows]))
+        spans = [right - left for left, right in pairwise(places)]
         for position, texts in enumerate([heads, *rows]):
             is_head = position == 0
             heights = []
@@ -253,6 +255,11 @@ def _borders(tag: str, sides: Sequence[str]) -> Any:
         line = {qn("w:val"): "single", qn("w:sz"): "6", qn("w:color"): "666666"}
         borders.append(OxmlElement(f"w:{side}", line))
     return borders
+
+
+def _column_edges(rows: Sequence[Sequence[str]]) -> list[float]:
+    """Return the positions of the columns' edges. They are rounded, so that all tables end at the same one."""
+    return [round(edge, 1) for edge in accumulate(_column_widths(rows), initial=0.0)]
 
 
 def _column_widths(rows: Sequence[Sequence[str]]) -> list[float]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import random
 from dataclasses import replace
 from functools import partial
 
@@ -110,6 +111,21 @@ def test_a_chart_shrinks_to_stay_beside_its_exhibit_unless_it_would_become_illeg
 
     few, many, too_many = map(chart_width, (3, 30, 50))
     assert few == pytest.approx(1, abs=0.01) == too_many and 0.6 < many < 0.9
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(5))
+def test_tables_of_any_widths_share_a_box(seed):
+    draw = random.Random(seed)
+    columns = draw.sample(range(1, 8), 3)
+    first, *further = [[["x" * draw.randint(1, 40) for _ in range(n)] for _ in range(3)] for n in columns]
+    answer = replace(EXHIBIT, heads=first[0], rows=first[1:], further_tables=further)
+    [box] = read_memo(memo_content([entry(answer, lambda axes: None)])).tables
+    rows = [row._tr.tc_lst for row in box.rows]
+    assert [len(cells) for cells in rows[2:]] == [n for n in columns for _ in range(3)]
+    for cells in rows:
+        assert sum(cell.grid_span for cell in cells) == len(box.columns)
+        assert sum(cell.width.pt for cell in cells) == pytest.approx(TEXT_WIDTH, abs=0.5)
 
 
 def test_characters_that_word_refuses_are_left_out():
