@@ -38,6 +38,8 @@ if TYPE_CHECKING:
 
 NEGOTIATION_SECONDS = 0.35
 """The processor time of a default run of talks on a 2 GHz core."""
+ATTEMPT_SECONDS = 0.17
+"""The same for a run with only one attempt."""
 CEASEFIRE_SECONDS = 0.009
 """The same for one cease-fire that values a package."""
 LONG_SWEEP = 1000
@@ -241,8 +243,11 @@ def _as_stored(study: Study, folder: Path) -> Study:
 
 def _has_needless_attempts(study: Study, settings: Sequence[Setting]) -> bool:
     """Return whether a study simulates later attempts at talks, although none of its quantities reads them."""
-    has_several = any(int(setting.values["talks.meetings"]) > 1 for setting in settings)
-    return has_several and not needs_later_attempts(study)
+    return _has_several_attempts(settings) and not needs_later_attempts(study)
+
+
+def _has_several_attempts(settings: Sequence[Setting]) -> bool:
+    return any(int(setting.values["talks.meetings"]) > 1 for setting in settings)
 
 
 def _simulate_package_values(settings: Sequence[Setting], negotiations: int, threads: int) -> None:
@@ -257,7 +262,8 @@ def _simulate_package_values(settings: Sequence[Setting], negotiations: int, thr
             valuations += 1
         origins.add(worth_of(setting).origin)
     runs = sum(int(setting.values["worth.runs"]) for setting, _ in missing.values())
-    job = f"{counted(negotiations, 'negotiation')} ({_processor_time(negotiations * NEGOTIATION_SECONDS)})"
+    seconds = NEGOTIATION_SECONDS if _has_several_attempts(settings) else ATTEMPT_SECONDS
+    job = f"{counted(negotiations, 'negotiation')} ({_processor_time(negotiations * seconds)})"
     if missing:
         job = (
             f"{counted(max(valuations, 1), 'valuation')} of the packages ({runs:,} simulated cease-fires at this "
