@@ -84,12 +84,10 @@ def test_results_of_earlier_releases_have_a_row_for_each_run(archive, tmp_path):
         packed.extractall(tmp_path, filter="data")
     folder = min(tmp_path.rglob("ledger"), key=lambda path: len(path.parts)).parent
     results = ceasefire.load(folder)
-    if results.study.kind == "talks":
-        assert not hasattr(results, "run_table")
-        return
     table = results.run_table()
     assert len(table) == stored_run_count(folder)
-    assert table[["case", "lasted", "days", "ending", "major_attacks"]].notna().all(axis=None)
+    outcomes = ["agreed"] if results.study.kind == "talks" else ["lasted", "days", "major_attacks"]
+    assert table[["case", "ending", *outcomes]].notna().all(axis=None)
     assert results.study.sample or not table.duplicated(["case", "replication"]).any()
 
 

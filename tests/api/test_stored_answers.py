@@ -78,7 +78,7 @@ KINDS = {  # the command, the same call in Python, and the options of both
     "sobol": (
         FILE,
         partial(ceasefire.sweep, {"sample": KEYS | {"method": "sobol"}}),
-        {"runs": 4, "quantity": "cost"} | ALONE,
+        {"runs": 16, "quantity": "cost"} | ALONE,
     ),
     "morris": (FILE, partial(ceasefire.sweep, {"sample": KEYS | {"method": "morris"}}), {"runs": 4}),
     "hypercube": (

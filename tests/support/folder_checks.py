@@ -6,12 +6,17 @@ from pathlib import Path
 
 import pandas as pd
 
+from analysis.results.talks.run_table import ISSUES
+
 
 def assert_has_runs_and_key(folder: Path, result) -> None:
     """Check runs.csv against the result, and that the key in answer.md names every file."""
     if hasattr(result, "run_table"):
         expected = result.run_table().replace(r"^=", "'=", regex=True)  # a label must not become a formula
-        pd.testing.assert_frame_equal(pd.read_csv(folder / "runs.csv"), expected, check_dtype=False)
+        stored = pd.read_csv(
+            folder / "runs.csv", dtype=dict.fromkeys(ISSUES, "str")
+        )  # an option may be "800"
+        pd.testing.assert_frame_equal(stored, expected, check_dtype=False)
     else:
         assert not (folder / "runs.csv").exists()
     key = (folder / "answer.md").read_text("utf-8").partition("\n## Files\n")[2]

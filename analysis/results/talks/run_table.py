@@ -32,7 +32,7 @@ def talks_run_table(stored: ResultsFolder, facts: StudyFacts) -> pd.DataFrame:
     names = dict.fromkeys([*QUANTITIES, *(name for name in asked if name and name not in ISSUES)])
     amounts = pd.DataFrame({name: _amounts(done, name) for name in names}, index=done.index)
     ending = runs["talks_ending"].astype(object).where(is_done, FAILED).rename("ending")
-    terms = runs[list(ISSUES)]
+    terms = runs[list(ISSUES)].mask(lambda options: options == "")  # no agreement
     return in_cases(
         runs, stored, facts, pd.concat([runs[[REPLICATION]], ending, amounts, terms], axis="columns")
     )
