@@ -137,7 +137,7 @@ def check_dashboard(model: CeasefireModel, captions: list[dict], seen: Counter) 
             assert float(share[1].strip("%<>").replace("none", "0")) == pytest.approx(percent, abs=1)
             seen["share"] += bool(percent)
         if len(statuses) > 1 and state["c_opened_at"][slot, k] == model.now:
-            [caption] = (each["text"] for each in captions if abs(each["t"] - model.now / HOUR) < 0.006)
+            [caption] = (each["text"] for each in captions if each["t"] == rounded_hour(model.now / HOUR))
             told = re.search(
                 rf"Tier {k + 1} is called (?:again )?{at(tables.sectors()[sector].name)}: (.*?)\.(?: |$)",
                 caption,
