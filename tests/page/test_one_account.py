@@ -103,6 +103,11 @@ def on_tiles(model: CeasefireModel) -> dict[str, str]:
     return {name: TILES[words] for name, words in tiles if words != "not asked"}
 
 
+def replay_hour(hour: float) -> float:
+    """Return an exact hour as the replay has it, which reads the log's hours with 6 decimals."""
+    return rounded_hour(round(hour, 6))
+
+
 def check_dashboard(model: CeasefireModel, captions: list[dict], seen: Counter) -> None:
     """Check the cards and the tiles against the engine's state, and the replay's caption of any call at this time."""
     html, state, world = pictures.tiers(model), model.live.state, model.world
@@ -137,7 +142,7 @@ def check_dashboard(model: CeasefireModel, captions: list[dict], seen: Counter) 
             assert float(share[1].strip("%<>").replace("none", "0")) == pytest.approx(percent, abs=1)
             seen["share"] += bool(percent)
         if len(statuses) > 1 and state["c_opened_at"][slot, k] == model.now:
-            [caption] = (each["text"] for each in captions if each["t"] == rounded_hour(model.now / HOUR))
+            [caption] = (each["text"] for each in captions if each["t"] == replay_hour(model.now / HOUR))
             told = re.search(
                 rf"Tier {k + 1} is called (?:again )?{at(tables.sectors()[sector].name)}: (.*?)\.(?: |$)",
                 caption,
@@ -190,7 +195,7 @@ def check_calls(game: Game, story: dict, seen: Counter) -> None:
     for news in (each for decision in game.earlier_decisions for each in decision.events if each["sector"]):
         told = re.fullmatch(r"(?:At tier \d,|An earlier.*result:) (.*)\.", news["text"])
         if told and not re.search("before you|too weak|^the United States", told[1]):
-            assert told[1] in captions[rounded_hour(news["hours"])], news
+            assert told[1] in captions[replay_hour(news["hours"])], news
             seen["news"] += 1
         if told := re.search(
             r"wait for tier \d is over: ([\d.]+)% .* and ([\d.]+)% is required", news["text"]
