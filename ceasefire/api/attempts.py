@@ -23,7 +23,10 @@ def with_needed_attempts(study: Study) -> Study:
 
 
 def with_attempts_of(stored: Study, study: Study) -> Study:
-    """Undo `with_needed_attempts` for a study that resumes a `stored` one, whose later attempts do no harm."""
+    """Return a study with the attempts of the `stored` one that it resumes, if its answer is the same with both."""
+    if stored.settings.get(ATTEMPTS) == 1 and ATTEMPTS not in study.settings:
+        is_enough = study.quantity and not needs_later_attempts(study)
+        return override(study, study.name, settings={ATTEMPTS: 1}) if is_enough else study
     settings = {key: value for key, value in study.settings.items() if key != ATTEMPTS}
     unlimited = study.model_copy(update={"settings": settings})
     is_limited = with_needed_attempts(unlimited).settings == study.settings

@@ -70,13 +70,17 @@ def test_a_sweep_for_a_lasting_peace_has_only_the_attempts_that_it_needs(fields,
 
 
 @pytest.mark.long
-def test_one_attempt_gives_the_answer_of_several_and_resumes_their_folder(tmp_path):
+def test_one_attempt_gives_the_answer_of_several_and_each_resumes_the_other(tmp_path):
     sweep = partial(ceasefire.sweep, {"talks.pressure": [0, 0.4]}, settings=FLEXIBLE, runs=8, **QUIET)
     one = sweep(quantity=LASTING, out=tmp_path / "one")
     sweep(out=tmp_path / "several")
     several = sweep(quantity=LASTING, out=tmp_path / "several", resume=True)
     assert one.runs["trust"].isna().all() and several.runs["trust"].notna().any()  # only later talks have it
     pd.testing.assert_frame_equal(one.tidy(LASTING), several.tidy(LASTING))
+    resumed = sweep(quantity="agreed", out=tmp_path / "one", resume=True)
+    pd.testing.assert_frame_equal(resumed.tidy("agreed"), several.tidy("agreed"))
+    with pytest.raises(ceasefire.BadInput, match=r"talks\.meetings"):
+        sweep(quantity="ever_agreed", out=tmp_path / "one", resume=True)
 
 
 def test_a_published_study_keeps_monitoring_only_unless_it_gets_another_guarantee():
