@@ -29,4 +29,4 @@ def incidence_files(experiment: Experiment, exhibit: Exhibit) -> dict[str, bytes
     if known[2:]:
         notes.append("Of the cases, only the first and the last are drawn.")
     size = f"Simulation ({experiment.facts.size}), not a forecast."
-    return draw_incidence(curves, " ".join([*notes, *exhibit.conditions, size]))
+    return draw_incidence(curves, " ".join([*notes, *exhibit.conditions, *exhibit.caveats, size]))
