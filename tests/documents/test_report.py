@@ -165,8 +165,9 @@ def test_numbers_json_has_exactly_the_rows_of_the_table_of_estimates(tmp_path, m
         expected = [*map(round_significant, rows.loc[key, columns].to_numpy(float))]
         assert [number.value, number.low, number.high] == expected
         assert ("Monte Carlo" in number.what) == fixed
-        assert all(("--fixed-parameters" in each) == fixed for each in number.replay)
+        assert [*number.replay] == ["ceasefire sweep study.toml --out DIR"]
         assert trace(built.folder, number).equal
+    assert bool(load_study(out / "study.toml").fixed_parameters) == fixed
     assert rows.loc[("multi-tier", "Ukraine alone"), "estimate"] != 0
 
 
