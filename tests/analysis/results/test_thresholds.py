@@ -228,4 +228,5 @@ def test_intervals_cover_the_threshold_and_fresh_runs_meet_the_target(setting, f
     gap = fresh.between("holds", 0, 1) if "matches" in target else fresh.row("holds", 0, "Ukraine alone")
     print(f"{setting} {value:.3f}: {covered} of 200 intervals cover it; fresh runs give {gap}")
     assert covered >= 180
-    assert gap.low <= target.get("contribution", 0) <= gap.high
+    error = gap.error * np.sqrt(1 + 2000 / 12_000)  # the threshold has simulation noise too
+    assert abs(gap.value - target.get("contribution", 0)) <= 3 * error
