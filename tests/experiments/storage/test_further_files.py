@@ -137,10 +137,10 @@ def test_every_route_opens_a_what_if_with_further_files(tmp_path, monkeypatch):
     (folder / "report" / "data" / "further.csv").write_bytes(CONTENT)
 
     assert str(ceasefire.load(folder)) == str(made)
-    assert (
-        printed("effects", str(folder)) == effects
-        and folders.stored_answer(tmp_path, {"folder": "out"}) == page
-    )
+    assert printed("effects", str(folder)) == effects
+    reopened = folders.stored_answer(tmp_path, {"folder": "out"})
+    assert reopened.pop("state") != page.pop("state")  # the time of the folder's last change
+    assert reopened == page
     assert "changed/notes.md" in printed("verify", str(folder))
     number = next(iter(json.loads((folder / "report" / "numbers.json").read_bytes())))
     printed("trace", number, "--report", str(folder))
