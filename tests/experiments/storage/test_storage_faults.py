@@ -612,11 +612,11 @@ def test_a_resumed_sweep_by_precision_stops_at_the_same_run(tmp_path):
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.long
 def test_the_command_stops_by_precision_and_says_so(tmp_path):
-    # In these runs, the intervals are 0.0207 and 0.0211 wide at 800 pairs.
+    # In these runs, the intervals are about 0.021 and 0.022 wide at 800 pairs.
     chances = ("--seed", "14", "--set", "model_version=12", "--set", "opportunities.russia_per_day=0.06")
-    limits = ("--precision", "0.0208", "--runs", "804", "--fixed-parameters")
+    limits = ("--precision", "0.0216", "--runs", "804", "--fixed-parameters")
     text = printed(*command(tmp_path / "study.toml", tmp_path / "out", *limits, *chances)[3:])
-    assert "Each row stopped once its interval was at most 0.0208 wide, checked after 200 pairs" in text
+    assert "Each row stopped once its interval was at most 0.0216 wide, checked after 200 pairs" in text
     assert "At the limit of 804 pairs 1 row is still wider or without an interval" in text
     sizes = load(tmp_path / "out", ["arm", "point"]).groupby(["arm", "point"], observed=True).size()
     assert sizes.min() == 800 and sizes.max() == 804, "the wider row goes on, and the other stops"
