@@ -25,6 +25,14 @@ LARGEST_STAKE = 1000.0
 POSITION = "russia_position"
 FLEXIBLE: Mapping[str, Value] = {"talks.red_lines": "cost", "weight.russia.aims": 0.0}
 """The settings for which ``russia_position=flexible`` stands. A firm Russia has their defaults."""
+WHOLE_DEALS = "talks.whole_deals"
+"""Key of the switch under which packages are valued by simulating whole deals."""
+FINAL_SHARE = "forecast.final_share"
+"""Key of the share of the wars that end without an agreement and never resume."""
+GOOD_FAITH = "talks.good_faith"
+"""Key of the switch under which Russia never counts the breakdown of a cease-fire as a gain."""
+WITH_WHOLE_DEALS: Mapping[str, Value] = {FINAL_SHARE: 0.5, GOOD_FAITH: 1, "worth.years": 25.0}
+"""The defaults that `WHOLE_DEALS` changes."""
 
 
 @cache
@@ -100,7 +108,8 @@ def with_implied(settings: Mapping[str, Value], where: str | None = None) -> dic
         allowed = f"either {POSITION} or {twice[0]}, because the first sets the second"
         raise BadInput(POSITION, settings[POSITION], allowed, where=where)
     position = FLEXIBLE if settings.get(POSITION) == "flexible" else {}
-    return {**settings, **position, **implied_reading(settings, where)}
+    defaults = WITH_WHOLE_DEALS if settings.get(WHOLE_DEALS) else {}
+    return {**defaults, **settings, **position, **implied_reading(settings, where)}
 
 
 def implied_reading(settings: Mapping[str, Value], where: str | None = None) -> dict[str, Value]:

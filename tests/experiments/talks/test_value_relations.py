@@ -30,7 +30,9 @@ def values_with(**settings):
 def value_to_ukraine(worth, table=None):
     """Return what each package's cease-fire is worth to Ukraine, without its stakes in the terms."""
     table = worth.table() if table is None else table
-    return Preferences(worth.setting.space, worth.setting.values, table)._cease_fire(UKRAINE, table[UKRAINE])
+    preferences = Preferences(worth.setting.space, worth.setting.values, table)
+    war = preferences._no_agreement(UKRAINE)
+    return preferences._cease_fire(UKRAINE, table[UKRAINE], war, preferences.further_shift())
 
 
 def changes(amounts, issue, before, after):
