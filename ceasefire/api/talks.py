@@ -164,18 +164,12 @@ class TalksSweep:
 
     @contextmanager
     def simulating(self) -> Iterator[TalksResults]:
-        """Value the packages, store the missing negotiations and yield their results, while the folder is locked."""
+        """Lock and check the folder, value the packages, store the missing negotiations and yield their results."""
         from analysis.results.talks.study_results import TalksResults
         from analysis.storage.results_folder import open_unchecked
         from experiments.sweep import locked_sweep
 
-        execution, negotiations = self._execution, self._design.size()
-        warm()
-        if negotiations >= LONG_SWEEP and _has_needless_attempts(self._study, self._settings):
-            announce(
-                "this question concerns only the first attempt at talks; talks.meetings=1 answers it sooner"
-            )
-        _simulate_package_values(self._settings, negotiations, self._threads)
+        execution = self._execution
         with locked_sweep(
             self._study,
             self._folder,
@@ -186,8 +180,19 @@ class TalksSweep:
             resolve=resolve_talks,  # type: ignore[arg-type]
             cluster=execution.cluster,
             design=self._design,
+            before_runs=self._value_packages,
         ) as folder:
             yield TalksResults.from_folder(open_unchecked(folder))
+
+    def _value_packages(self) -> None:
+        """Compile the model if necessary, announce the job, and simulate the package values that are missing."""
+        negotiations = self._design.size()
+        warm()
+        if negotiations >= LONG_SWEEP and _has_needless_attempts(self._study, self._settings):
+            announce(
+                "this question concerns only the first attempt at talks; talks.meetings=1 answers it sooner"
+            )
+        _simulate_package_values(self._settings, negotiations, self._threads)
 
     def store(self, results: TalksResults) -> None:
         """Finish the locked folder with the answer of its negotiations."""

@@ -119,7 +119,6 @@ def test_a_default_folder_is_claimed_before_it_is_locked_and_goes_if_it_stays_em
         raise BadInput("claimed", folder.is_dir(), "")
 
     monkeypatch.setattr("experiments.sweep.FolderLock", refuse)
-    monkeypatch.setattr("ceasefire.api.talks._simulate_package_values", lambda *_: None)
     with pytest.raises(BadInput, match="claimed: got True"):
         ROUTES[route]()
     assert not list(Path().iterdir())
