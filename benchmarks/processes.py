@@ -28,6 +28,17 @@ class Used(NamedTuple):
     megabytes: float
 
 
+def _with_compiled_code(cache: Path) -> Path:
+    """Return a cache folder that shares the usual compiled code, but no package values."""
+    usual = Path(os.environ.get("CEASEFIRE_CACHE") or user_cache_dir("ceasefire"))
+    cache.mkdir(parents=True, exist_ok=True)
+    for kind in ("rules", "loop"):
+        if not (cache / kind).exists():
+            (usual / kind).mkdir(parents=True, exist_ok=True)
+            (cache / kind).symlink_to(usual / kind)
+    return cache
+
+
 def measured(arguments: Sequence[str], folder: Path, checkout: Path = ROOT, typed: str = "") -> Used:
     """Run Python in a folder, on the code of a checkout and with `typed` as its input, and return what it used.
 
@@ -36,7 +47,8 @@ def measured(arguments: Sequence[str], folder: Path, checkout: Path = ROOT, type
     paths = [str(checkout), str(folder), *filter(None, [os.environ.get("PYTHONPATH")])]
     variables = {"PYTHONPATH": os.pathsep.join(paths), "PYTHONDONTWRITEBYTECODE": "", "CEASEFIRE_PLAIN": "0"}
     variables["XDG_CACHE_HOME"] = str(folder / "cache")
-    caches = {"CEASEFIRE_CACHE": user_cache_dir("ceasefire"), "MPLCONFIGDIR": user_cache_dir("matplotlib")}
+    variables["CEASEFIRE_CACHE"] = str(_with_compiled_code(folder / "cache" / "ceasefire"))
+    caches = {"MPLCONFIGDIR": user_cache_dir("matplotlib")}
     done = subprocess.run(
         [sys.executable, "-I", __file__, sys.executable, *arguments],
         cwd=folder,

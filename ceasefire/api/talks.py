@@ -26,22 +26,19 @@ from experiments.running.warmup import warm
 from experiments.settings.combining import refuse_two_names
 from experiments.settings.keys import TALKS_DAYS
 from experiments.settings.own_classes import load_classes, with_negotiators
-from experiments.talks.engine import ENGINES, course, prepare, unvalued, worth_of
+from experiments.talks.engine import ENGINES, course, prepare, worth_of
 from experiments.talks.outcomes import OUTCOMES
 from experiments.talks.setting import WITHOUT_GUARANTEE, Setting, refuse_package_settings, resolve_talks
-from experiments.talks.worth import VALUING, ProgressCallback
+from experiments.talks.worth import VALUING, Job, ProgressCallback
 
 if TYPE_CHECKING:
     from analysis.results.talks.study_results import TalksResults
     from experiments.designs.study import Study
-    from experiments.settings.scenario import Scenario
 
 NEGOTIATION_SECONDS = 0.35
 """The processor time of a default run of talks on a 2 GHz core."""
 ATTEMPT_SECONDS = 0.17
 """The same for a run with only one attempt."""
-CEASEFIRE_SECONDS = 0.009
-"""The same for one cease-fire that values a package."""
 LONG_SWEEP = 1000
 """The number of negotiations from which a sweep suggests how to save time."""
 
@@ -257,22 +254,24 @@ def _has_several_attempts(settings: Sequence[Setting]) -> bool:
 
 def _simulate_package_values(settings: Sequence[Setting], negotiations: int, threads: int) -> None:
     """Announce the whole job, and simulate the package values that are missing. Workers read them from the cache."""
-    missing: dict[str, tuple[Setting, Scenario]] = {}
+    missing: dict[str, tuple[Setting, Job]] = {}
     valuations = 0
     origins = set()
     for setting in settings:
-        additions = {name: (setting, each) for name, each in unvalued(setting).items() if name not in missing}
+        worth = worth_of(setting, threads)
+        additions = {name: (setting, each) for name, each in worth.unvalued().items() if name not in missing}
         missing |= additions
         if additions and setting.guarantees:
             valuations += 1
-        origins.add(worth_of(setting).origin)
-    runs = sum(int(setting.values["worth.runs"]) for setting, _ in missing.values())
+        origins.add(worth.origin)
+    parts = [part for _, part in missing.values()]
+    runs, valuing_seconds = sum(part.runs for part in parts), sum(part.seconds for part in parts)
     seconds = NEGOTIATION_SECONDS if _has_several_attempts(settings) else ATTEMPT_SECONDS
     job = f"{counted(negotiations, 'negotiation')} ({_processor_time(negotiations * seconds)})"
     if missing:
         job = (
             f"{counted(max(valuations, 1), 'valuation')} of the packages ({runs:,} simulated cease-fires at this "
-            f"worth.runs, {_processor_time(runs * CEASEFIRE_SECONDS)}), then {job}. A setting that changes "
+            f"worth.runs, {_processor_time(valuing_seconds)}), then {job}. A setting that changes "
             "what a cease-fire is worth needs a valuation for each value, which is kept for later sweeps"
         )
         later_talks = ("talks.truces", "talks.meetings")
@@ -281,9 +280,9 @@ def _simulate_package_values(settings: Sequence[Setting], negotiations: int, thr
     origin = origins.pop() if len(origins) == 1 else "partly precomputed"
     announce(f"this sweep of talks consists of {job}. Opening package values are {origin}")
     with progress_bar():
-        for number, (setting, scenario) in enumerate(missing.values(), 1):
-            with working_on(Activity(VALUING, number, len(missing))):
-                worth_of(setting, threads).simulate(scenario)
+        for number, part in enumerate(parts, 1):
+            with working_on(Activity(VALUING, number, len(parts))):
+                part.simulate()
 
 
 def _processor_time(seconds: float) -> str:

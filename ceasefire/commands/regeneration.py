@@ -24,7 +24,8 @@ from environment.errors import CeasefireError
 from environment.support.formatting import format_duration
 from experiments.running.workers import processors
 from experiments.settings.scenario import listed_frameworks
-from experiments.talks import shipped as package_values
+from experiments.talks.earlier import shipped as package_values
+from experiments.talks.whole_deals import precomputed as whole_deals
 from experiments.versioning.model_record import digest_of
 from experiments.versioning.outdated import current_key
 
@@ -61,6 +62,7 @@ def outdated_steps(estimates: CommittedEstimates) -> dict[str, str]:
     reasons = {name: estimates.why_outdated(name) for name in estimates.plan.steps}
     reasons |= {f"briefing on {name}": briefings.why_outdated(name) for name in listed_frameworks()}
     reasons |= {"web answers": answers.why_outdated(), "package values": package_values.why_outdated()}
+    reasons["values of whole deals"] = whole_deals.why_outdated()
     reasons["estimates of Ask"] = ask_estimates.why_outdated()
     reasons["curves of the dashboard"] = dashboard.why_outdated()
     reasons["exercise"] = exercise.why_outdated()
@@ -100,7 +102,13 @@ def remaining_steps(
 ) -> Iterator[Step]:
     """Yield the steps that ``--all`` adds: outdated precomputed files, and missing studies among `names`."""
     if package_values.stale():  # first, since the other steps use them
-        yield Step("python -m experiments.talks.shipped", 4400, partial(package_values.renew, workers))
+        yield Step(
+            "python -m experiments.talks.earlier.shipped", 4400, partial(package_values.renew, workers)
+        )
+    if whole_deals.why_outdated():
+        yield Step(
+            "python -m experiments.talks.whole_deals.precomputed", 1400, partial(whole_deals.renew, workers)
+        )
     if outdated := briefings.stale():  # in one step, since they share runs
         from ceasefire.api import precomputed_briefings
 

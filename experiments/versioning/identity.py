@@ -5,7 +5,7 @@ change to a rule, the order of events, a random stream or the meaning of an outc
 storage do not count. Every shard records the version, and a folder is resumed only under the version that made it.
 
 To keep version N playable, copy its posterior and presets to ``experiments/model_versions/``. Copy
-``experiments/talks/worth.npz`` there as ``N-worth.npz``, and gzip the exercise's ``precomputed.json`` to
+``experiments/talks/earlier/worth.npz`` there as ``N-worth.npz``, and gzip the exercise's ``precomputed.json`` to
 ``N-exercise.json.gz``. Then add N to `SELECTABLE`, and its digests to ``tests/released/test_model_digests.py``.
 """
 

@@ -18,9 +18,9 @@ from environment.talks.parameters import schema as talks_schema
 from experiments.designs.design import build_design
 from experiments.designs.study import DEFAULT_SEED, Study
 from experiments.settings.scenario import Scenario, resolve, without_response
+from experiments.talks.earlier.added_effects import AddedEffects
 from experiments.talks.run_cache import simulated
 from experiments.talks.setting import Setting, resolve_talks
-from experiments.talks.worth import PackageValues
 from experiments.uncertainty.parameter_sets import fixed_keys, ordered_draws
 from experiments.versioning import identity
 from experiments.versioning.model_record import departures, digest_of
@@ -101,7 +101,7 @@ def describe(scenario: Scenario | Setting) -> list[Any]:
     """Describe a scenario, or talks and the cease-fires of their packages, by departures from the defaults."""
     if isinstance(scenario, Scenario):
         return [departures(scenario), fixed_keys(scenario)]
-    worth = PackageValues(scenario, simulated(0, 0, 1))
+    worth = AddedEffects(scenario, simulated(0, 0, 1))
     packages = [departures(worth.scenario(code)) for code in worth.codes]
     return [departures(scenario), sorted(scenario.fixed), scenario.guarantees, packages, _describe_stakes()]
 

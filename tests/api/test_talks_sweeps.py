@@ -22,7 +22,8 @@ from experiments.running.progress import showing_progress
 from experiments.settings.plain_names import TALKS_PREFIXES
 from experiments.settings.table import all_settings
 from experiments.single import outcome_types
-from experiments.talks import run_cache, shipped
+from experiments.talks import run_cache
+from experiments.talks.earlier import shipped
 from experiments.talks.own_negotiator import CheckedNegotiator
 from experiments.talks.setting import resolve_talks
 from experiments.talks.unused import unused_because

@@ -9,7 +9,7 @@ import pytest
 import ceasefire
 from ceasefire.page.dashboard.talks import RELIABILITIES, WatchedTalks
 from ceasefire.page.tools.negotiation import talks
-from experiments.talks.engine import unvalued
+from experiments.talks.engine import worth_of
 from experiments.talks.setting import resolve_talks
 from tests.support.browsers import PATIENCE
 from tests.support.dashboard import visited
@@ -30,7 +30,9 @@ def test_each_step_is_one_round_of_the_negotiation_that_the_command_gives():
 
 @pytest.mark.long
 def test_no_reliability_of_the_page_needs_packages_to_be_valued():
-    assert not any(unvalued(resolve_talks(settings={"reliability": each})) for each in RELIABILITIES)
+    assert not any(
+        worth_of(resolve_talks(settings={"reliability": each})).unvalued() for each in RELIABILITIES
+    )
 
 
 def test_skipping_gives_the_agreement_in_the_web_apps_words():

@@ -42,7 +42,7 @@ from environment.support.formatting import format_duration
 from experiments.designs.study import load_study
 from experiments.settings.scenario import resolve
 from experiments.storage.finishing import mark_finished
-from experiments.talks import shipped as worth
+from experiments.talks.earlier import shipped as worth
 from experiments.versioning import identity, outdated
 from experiments.versioning.model_record import values_of
 from tests.support.command_line import ceasefire
@@ -235,7 +235,7 @@ def test_outdated_package_values_are_regenerated_before_the_studies(results, mon
     monkeypatch.setattr(worth, "renew", renewed.append)
     first = next(remaining_steps(results, 3))
     first.do()
-    assert first.command == "python -m experiments.talks.shipped" and renewed == [3]
+    assert first.command == "python -m experiments.talks.earlier.shipped" and renewed == [3]
 
 
 @pytest.mark.slow

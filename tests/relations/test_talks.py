@@ -31,8 +31,9 @@ from environment.talks.front import WEEK, Front
 from environment.talks.model import AGREED, DEADLINE
 from environment.talks.packages import PRINCIPALS, Space, code_of, issue_of, package_words
 from experiments.settings.scenario import resolve
-from experiments.talks.additive_outcomes import Extrapolation, Rates, Times, summarise
 from experiments.talks.course import first_talks, unfold
+from experiments.talks.earlier.added_effects import AddedEffects
+from experiments.talks.earlier.additive_outcomes import Extrapolation, Rates, summarise
 from experiments.talks.engine import TRUCES
 from experiments.talks.guarantee import RESPONDING
 from experiments.talks.memory import Memory
@@ -41,7 +42,7 @@ from experiments.talks.outcomes import admitted, course_outcomes
 from experiments.talks.run_cache import simulate_runs, with_own_set
 from experiments.talks.setting import Setting, resolve_talks
 from experiments.talks.terms import ceasefire
-from experiments.talks.worth import PackageValues
+from experiments.talks.worth import Times
 
 SWITCHES = {"talks.consistent_expectations": 1, "response.by_measure": 1, "verification.updates_cases": 1}
 GUARANTEES = ("multi-tier", "multi-tier-europe", "collective-defence", "ad-hoc")
@@ -138,7 +139,7 @@ def frail_summary(rate, times, war_share=0.1):
     return survival * math.exp(-times.discount * times.years), rates, np.array([*outcomes, peace, peace])
 
 
-class ClosedForm(PackageValues):
+class ClosedForm(AddedEffects):
     """Package values in which each option multiplies the rate of ending, and trusted partners lower it."""
 
     def __init__(self, setting, rate=0.2, protection=1.0):
@@ -247,7 +248,7 @@ def test_a_longer_term_adds_peace_if_partners_help_and_nothing_if_they_do_not(rn
 def test_the_cease_fire_that_is_expected_after_the_expiry_is_one_without_a_guarantee_in_force(rng):
     stance = pick(rng, ("disengaged", "conditional", "committed"))
     changes = {"reliability": rng.uniform(0.1, 1.0), "us.initial_stance": stance}
-    worth = PackageValues(resolve_talks(settings=SWITCHES | changes | pick(rng, ({}, BUSY))), None)
+    worth = AddedEffects(resolve_talks(settings=SWITCHES | changes | pick(rng, ({}, BUSY))), None)
     words, seed = random_package(rng), int(rng.integers(1, 1000))
     expected = worth.scenario(code_of(words | {"deployment": "none", "binding": "one-sided"}), trust=0.0)
     expired = ceasefire(worth.setting, code_of(words), {"scenario.days": 730.0, "entry.term_days": 0.0})
@@ -259,7 +260,7 @@ def test_trust_is_worth_as_much_as_the_same_change_of_reliability(rng):
     reliability, trust = rng.uniform(0.1, 1.0), pick(rng, (0.0, 0.5, 1.0 - 1e-12, 1.5, 2.0))
     code, seed = code_of(random_package(rng)), int(rng.integers(1, 1000))
     promised, believed = (
-        PackageValues(resolve_talks(settings=SWITCHES | BUSY | {"reliability": each}), None)
+        AddedEffects(resolve_talks(settings=SWITCHES | BUSY | {"reliability": each}), None)
         for each in (reliability, min(1.0, reliability * round(trust, 9)))
     )
     trusted = runs_of(promised.scenario(code, trust), seed)
@@ -424,7 +425,7 @@ def test_a_cease_fire_in_which_no_tier_is_due_leaves_trust_unchanged(rng):
     memory = Memory()
     memory.learn(scenario, TRUCES["compiled"](scenario, 1, 0, False)[1], code_of(words), DAY)
     memory.counts.clear()
-    trust = PackageValues(setting, None).trust_of(memory.code, memory.believed(), memory.began)
+    trust = AddedEffects(setting, None).trust_of(memory.code, memory.believed(), memory.began)
     assert trust == pytest.approx(1.0), (words["guarantee"], stance, changes)
 
 

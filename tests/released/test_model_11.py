@@ -24,10 +24,10 @@ from experiments.designs.toml_text import study_toml
 from experiments.storage.folder import read_provenance
 from experiments.storage.stated_version import stated_version
 from experiments.sweep import default_folder
-from experiments.talks import shipped
+from experiments.talks.earlier import shipped
+from experiments.talks.earlier.added_effects import AddedEffects
 from experiments.talks.run_cache import cache_name
 from experiments.talks.setting import resolve_talks
-from experiments.talks.worth import PackageValues
 from experiments.versioning.identity import SEMANTICS
 from tests.released.folders import SMALL, checksums, short_digest, unpack_here
 from tests.support import command_line
@@ -211,9 +211,7 @@ def test_why_runs_the_cases_that_the_release_ran():
 @pytest.mark.slow
 def test_package_values_of_two_versions_are_never_mixed():
     settings = [resolve_talks(settings=version) for version in ({"model_version": 10}, ELEVEN, {})]
-    ten, eleven, current = (
-        PackageValues(each, None, shipped.lookup(each.model_version)) for each in settings
-    )
+    ten, eleven, current = (AddedEffects(each, None, shipped.lookup(each.model_version)) for each in settings)
     assert (ten.origin, eleven.origin) == ("simulated", "precomputed")
     code = current.codes[0]
     assert len({cache_name(1, 8, True, worth.scenario(code)) for worth in (ten, eleven, current)}) == 3

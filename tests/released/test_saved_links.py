@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from experiments.talks import shipped
+from experiments.talks.earlier import shipped
+from experiments.talks.earlier.added_effects import AddedEffects
 from experiments.talks.setting import resolve_talks
-from experiments.talks.worth import PackageValues
 from tests.released.saved_links import KINDS
 
 RELEASES = {11: "1.2.0", 12: "1.3.0", 13: "1.5.0"}
@@ -25,4 +25,4 @@ def test_a_server_answers_a_link_as_the_release_did(version, kind):
 @pytest.mark.parametrize("version", RELEASES)
 def test_the_package_values_stay_precomputed(version):
     setting = resolve_talks(settings={"model_version": version})
-    assert PackageValues(setting, None, shipped.lookup(version)).origin == "precomputed"
+    assert AddedEffects(setting, None, shipped.lookup(version)).origin == "precomputed"

@@ -1,8 +1,8 @@
 """Package values for tests that must not simulate them."""
 
-from experiments.talks import shipped
+from experiments.talks.earlier import shipped
+from experiments.talks.earlier.added_effects import AddedEffects
 from experiments.talks.setting import resolve_talks
-from experiments.talks.worth import PackageValues
 
 
 def precomputed_values(settings):
@@ -11,4 +11,4 @@ def precomputed_values(settings):
     def refuse(scenario):
         raise AssertionError(f"the package values of {settings} are not precomputed")
 
-    return PackageValues(resolve_talks(settings=settings), refuse, shipped.find)
+    return AddedEffects(resolve_talks(settings=settings), refuse, shipped.find)

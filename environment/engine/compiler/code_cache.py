@@ -26,9 +26,21 @@ from environment.support.platforms import check_writable
 from packaging_support.names import PREFIX
 
 VARIABLE = "CEASEFIRE_CACHE"
-"""Environment variable that names another folder for compiled code."""
+"""Environment variable that names another folder for compiled code and package values."""
+READ_ONLY = "CEASEFIRE_READ_ONLY_CACHE"
+"""Environment variable that tells the processes of one command which cache a temporary folder stands in for."""
 MARK, LOCK = "warm", "lock"
 """File names in the loop's cache folder: the marker of a finished compilation, and the compilation lock."""
+
+
+def cache_root() -> Path:
+    """Return the folder of the caches that users can share."""
+    return Path(os.environ.get(VARIABLE) or platformdirs.user_cache_dir("ceasefire"))
+
+
+def read_only_root() -> Path | None:
+    """Return the cache for which `cache_root` is a temporary substitute, if it is one."""
+    return Path(os.environ[READ_ONLY]) if READ_ONLY in os.environ else None
 
 
 class CodeStore:
@@ -54,8 +66,7 @@ class CodeStore:
             *_processor(),
             checked,
         )
-        root = os.environ.get(VARIABLE) or platformdirs.user_cache_dir("ceasefire")
-        self.place = Path(root) / kind / hashlib.sha256("|".join(key).encode()).hexdigest()[:24]
+        self.place = cache_root() / kind / hashlib.sha256("|".join(key).encode()).hexdigest()[:24]
         """The preferred cache folder, which may not be writable."""
 
     @cached_property
@@ -124,7 +135,7 @@ def _substitute_folder(root: Path, why: str) -> Path:
     )
     for name in (rules, loop):
         _copy_files(root / name, folder / name)
-    os.environ[VARIABLE] = str(folder)
+    os.environ.update({VARIABLE: str(folder), READ_ONLY: str(root)})
     if not os.access(platformdirs.user_config_dir("matplotlib"), os.R_OK):  # else it has the user's settings
         os.environ.setdefault("MPLCONFIGDIR", str(folder))  # else Matplotlib prints a similar warning
     if not (folder / loop / MARK).exists():

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from environment.errors import BadInput
 from environment.parameters import Value
-from environment.talks.parameters import FINAL_SHARE, WHOLE_DEALS
+from environment.talks.parameters import FINAL_SHARE, GOOD_FAITH, WHOLE_DEALS
 
 LONGEST_WORTH = 5.0  # years; the shortest guarantee, so that none expires within a simulated run
 
@@ -16,5 +16,6 @@ def check_added_effects(values: Mapping[str, Value]) -> None:
     if float(values["worth.years"]) > LONGEST_WORTH:
         allowed = f"at most {LONGEST_WORTH:g} (y), unless {WHOLE_DEALS} is 1"
         raise BadInput("worth.years", values["worth.years"], allowed, where="--set")
-    if values[FINAL_SHARE] != 1.0:
-        raise BadInput(FINAL_SHARE, values[FINAL_SHARE], f"only 1, unless {WHOLE_DEALS} is 1", where="--set")
+    for key, only in ((FINAL_SHARE, 1), (GOOD_FAITH, 0)):
+        if values[key] != only:
+            raise BadInput(key, values[key], f"only {only}, unless {WHOLE_DEALS} is 1", where="--set")

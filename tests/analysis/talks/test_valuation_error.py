@@ -8,9 +8,10 @@ from analysis.estimation.arms import Arm
 from analysis.estimation.estimates import proportion
 from analysis.estimation.estimators import difference, level
 from analysis.estimation.talks_quantities import TALKS_QUANTITIES
+from experiments.talks.earlier.added_effects import AddedEffects
 from experiments.talks.revaluation import BATCH, REVALUED
 from experiments.talks.setting import resolve_talks
-from experiments.talks.worth import BATCHES, PackageValues
+from experiments.talks.worth import BATCHES
 
 AGREED = TALKS_QUANTITIES["agreed"]
 RUNS, TRIALS = 200, 400
@@ -56,7 +57,7 @@ def test_the_plausible_errors_are_as_large_as_the_differences_between_valuations
         random = np.random.default_rng(seed)
         years = np.minimum(random.exponential(4.0, 400), 2.0)
         runs = np.array([years, years < 2.0, *(0.01 * years * random.random((4, 400)))])
-        return PackageValues(setting, lambda scenario: runs)
+        return AddedEffects(setting, lambda scenario: runs)
 
     valuations = [valuation(seed) for seed in range(30)]
     spread = np.std([each.table()[0, 0] for each in valuations], axis=0, ddof=1)

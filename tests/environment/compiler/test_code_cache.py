@@ -77,9 +77,12 @@ def test_a_folder_that_cannot_be_written_gives_a_notice_and_a_temporary_one(tmp_
         "assert rules.folder.parents[1] == loop.folder.parents[1]\n"
         "print(rules.folder, flush=True)\n"
         "again = 'from environment.engine.compiler.kernel import rules_store; print(rules_store().folder)'\n"
-        "subprocess.run([sys.executable, '-c', again], check=True)\n",
+        "subprocess.run([sys.executable, '-c', again], check=True)\n"
+        "from environment.engine.compiler.code_cache import read_only_root\n"
+        "assert read_only_root().name == 'a file'\n",
         **{VARIABLE: str(blocked)},
     )
+    assert done.returncode == 0, done.stderr
     first, second = done.stdout.split()
     assert first == second, "processes started by a command use its folder"
     assert not Path(first).exists(), "it is removed when the command ends"

@@ -8,12 +8,14 @@ from scipy import integrate
 
 from agents.talks.preferences import DIRECT_WAR, PEACE, RETURN, Preferences
 from environment.talks.packages import CONSISTENT, GIVEN_ISSUES, UKRAINE, code_of, issues
-from experiments.talks import engine, shipped
-from experiments.talks.additive_outcomes import Extrapolation, Rates, Times, summarise
+from experiments.talks import engine
+from experiments.talks.earlier import shipped
+from experiments.talks.earlier.added_effects import AddedEffects
+from experiments.talks.earlier.additive_outcomes import Extrapolation, Rates, summarise
 from experiments.talks.run_cache import simulate_runs
 from experiments.talks.setting import resolve_talks
 from experiments.talks.terms import ceasefire
-from experiments.talks.worth import PackageValues
+from experiments.talks.worth import Times
 from tests.support.package_values import precomputed_values
 from tests.support.tiers import long_except
 
@@ -148,7 +150,7 @@ def test_the_term_is_worth_nothing_to_ukraine_if_the_partners_never_act(term):
 def test_a_trust_of_zero_gives_the_runs_of_a_guarantee_that_is_not_in_force(guarantee):
     setting = resolve_talks(settings=ON)
     code = code_of({"guarantee": guarantee})
-    distrusted = PackageValues(setting, None).scenario(code, trust=0.0)
+    distrusted = AddedEffects(setting, None).scenario(code, trust=0.0)
     expired = ceasefire(setting, code, {"scenario.days": 730.0, "entry.term_days": 0.0})
     lived, other_lived = (
         simulate_runs(each, 5, range(16), calibrated=True)[0] for each in (distrusted, expired)
@@ -167,7 +169,7 @@ def test_ukraines_action_outlasts_the_guarantee_only_if_it_does_in_the_cease_fir
         simulated.add(scenario.values["reliability.usa"])
         return np.array([[2.0], [0.0], [0.1], [0.0], [0.0], [0.0]])
 
-    PackageValues(setting, simulate).table()
+    AddedEffects(setting, simulate).table()
     assert simulated == reliabilities
 
 
@@ -188,5 +190,9 @@ def test_a_sweep_prepares_every_cease_fire_that_the_values_need():
         digests.append(scenario.digest())
         return np.array([[2.0], [0.0], [0.1], [0.0], [0.0], [0.0]])
 
-    PackageValues(setting, simulate).table()
-    assert sorted(digests) == sorted(scenario.digest() for scenario in engine.unvalued(setting).values())
+    AddedEffects(setting, simulate).table()
+    needed = sorted(digests)
+    digests.clear()
+    for job in AddedEffects(setting, simulate).unvalued().values():
+        job.simulate()
+    assert sorted(digests) == needed

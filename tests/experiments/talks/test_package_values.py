@@ -17,10 +17,11 @@ from environment.talks.packages import Space, code_of, issue_of, package_words, 
 from experiments import compiled as engine
 from experiments.settings.scenario import Scenario
 from experiments.talks import run_cache
-from experiments.talks.additive_outcomes import MONITORS, Extrapolation, Times, summarise
+from experiments.talks.earlier.added_effects import AddedEffects
+from experiments.talks.earlier.additive_outcomes import MONITORS, Extrapolation, summarise
 from experiments.talks.run_cache import COLUMNS, simulated
 from experiments.talks.setting import Setting, resolve_talks
-from experiments.talks.worth import PackageValues, promised_mean
+from experiments.talks.worth import Times, promised_mean
 
 type Floats = NDArray[np.float64]
 
@@ -95,7 +96,7 @@ def test_package_outcomes_match_the_integrals_of_a_known_process():
     """
     setting = setting_of(weight__ukraine__discount=0.25, weight__us__discount=0.02, **CONSTANT_RATES)
     rng = np.random.default_rng(17)
-    tables = np.stack([PackageValues(setting, hook(rng, 3_000)).table() for _ in range(30)])
+    tables = np.stack([AddedEffects(setting, hook(rng, 3_000)).table() for _ in range(30)])
     mean, error = tables.mean(axis=0), tables.std(axis=0, ddof=1) / math.sqrt(30)
     rates = (0.08, 0.25, 0.02, 0.08)
     seen = set()
@@ -112,7 +113,7 @@ def test_package_outcomes_match_the_integrals_of_a_known_process():
 def test_a_shorter_guarantee_makes_renewed_war_more_likely():
     """The chance that the war returns falls with the term, and the order does not depend on the draws."""
     setting = setting_of(**CONSTANT_RATES)
-    table = PackageValues(setting, hook(np.random.default_rng(1), 4_000)).table()
+    table = AddedEffects(setting, hook(np.random.default_rng(1), 4_000)).table()
     returns = {package_words(c)["term"]: table[0, k, 2] for k, c in enumerate(setting.space.codes.tolist())}
     assert returns["0"] > returns["5"] > returns["15"] > returns["30"] >= returns["50"]
 
@@ -152,7 +153,7 @@ class Reliable:
 
 @pytest.mark.slow
 def test_values_are_interpolated_between_trust_levels():
-    worth = PackageValues(setting_of(reliability=0.8, worth__trust_step=0.25), Reliable())
+    worth = AddedEffects(setting_of(reliability=0.8, worth__trust_step=0.25), Reliable())
     low, high, full = worth.table(0.5), worth.table(0.75), worth.table(1.0)
     assert worth.table(0.6) == pytest.approx(0.6 * low + 0.4 * high)
     assert worth.table(0.9) == pytest.approx(0.4 * high + 0.6 * full)
@@ -166,7 +167,7 @@ def test_values_are_interpolated_between_trust_levels():
 
 
 def test_trust_scales_the_reliability_of_partners_but_not_of_ukraine():
-    worth = PackageValues(setting_of(reliability=0.8), Reliable())
+    worth = AddedEffects(setting_of(reliability=0.8), Reliable())
     for guarantee in ("multi-tier", "article-5"):
         found = worth.scenario(code_of({"guarantee": guarantee, "term": "15"}), 0.5).values
         assert [found[f"reliability.{who}"] for who in ("ukraine", "coalition", "usa")] == [0.95, 0.4, 0.4]
@@ -180,7 +181,7 @@ PLAN = code_of({"guarantee": "multi-tier", "term": "15"})
 @pytest.mark.slow
 def test_trust_is_recovered_from_the_believed_delivery_probability():
     """Recovery is exact at grid points and approximate between them."""
-    worth = PackageValues(setting_of(reliability=0.5), Reliable())
+    worth = AddedEffects(setting_of(reliability=0.5), Reliable())
 
     def believed(trust: float) -> float:
         return promised_mean(worth.scenario(PLAN, trust))
@@ -198,11 +199,11 @@ def test_trust_is_recovered_from_the_believed_delivery_probability():
 
 @pytest.mark.slow
 def test_trust_is_one_where_promises_are_certain_or_nothing_is_promised():
-    sure = PackageValues(setting_of(reliability=1.0), Reliable())
+    sure = AddedEffects(setting_of(reliability=1.0), Reliable())
     promised = promised_mean(sure.scenario(PLAN, 1.0))
     assert sure.trust_of(PLAN, 1.0) == sure.trust_of(PLAN, promised) == 1.0
     assert sure.trust_of(PLAN, 0.9 * promised) < 1.0
-    assert PackageValues(setting_of(reliability=0.0), Reliable()).trust_of(PLAN, 0.0) == 1.0
+    assert AddedEffects(setting_of(reliability=0.0), Reliable()).trust_of(PLAN, 0.0) == 1.0
     assert sure.trust_of(MONITORS, 0.0) == 1.0
 
 
@@ -210,7 +211,7 @@ def test_trust_is_one_where_promises_are_certain_or_nothing_is_promised():
 @pytest.mark.parametrize("stance", ["disengaged", "conditional", "committed"])
 def test_a_known_us_stance_does_not_change_trust(stance):
     """Without observations, trust is 1 under any initial stance."""
-    worth = PackageValues(setting_of(), Reliable())
+    worth = AddedEffects(setting_of(), Reliable())
     promised = promised_mean(worth.scenario(PLAN, 1.0, {"us.initial_stance": stance}))
     assert worth.trust_of(PLAN, promised, stance) == pytest.approx(1.0)
     assert (promised != promised_mean(worth.scenario(PLAN))) == (stance != "conditional")
@@ -218,7 +219,7 @@ def test_a_known_us_stance_does_not_change_trust(stance):
 
 def test_the_mediator_s_hypotheses_are_replications_that_no_sweep_reaches():
     setting = setting_of(talks__hypotheses=3, worth__seed=7, forecast__years=1.5)
-    worth = PackageValues(setting, Reliable())
+    worth = AddedEffects(setting, Reliable())
     prior = worth.prior(1.0, 0.2)
     assert worth.prior(1.0, 0.2) is prior and worth.prior(1.0, 0.0) is not prior
     for h in range(3):
@@ -233,7 +234,7 @@ def test_the_mediator_s_hypotheses_are_replications_that_no_sweep_reaches():
 
 def test_no_scenario_is_simulated_twice():
     simulate = Reliable()
-    worth = PackageValues(setting_of(talks__on_the_table="guarantee term deployment army"), simulate)
+    worth = AddedEffects(setting_of(talks__on_the_table="guarantee term deployment army"), simulate)
     worth.table()
     digests = [scenario.digest() for scenario in simulate.asked]
     assert (
@@ -244,8 +245,8 @@ def test_no_scenario_is_simulated_twice():
 
 
 def test_without_guarantees_nothing_with_a_response_may_be_agreed():
-    on = PackageValues(setting_of(), Reliable())
-    off = PackageValues(
+    on = AddedEffects(setting_of(), Reliable())
+    off = AddedEffects(
         resolve_talks("observe-only", settings={"talks.on_the_table": "guarantee term"}), Reliable()
     )
     assert on.responds.any() and not off.responds.any()
@@ -256,10 +257,10 @@ def real(on_the_table, runs, **tables):
     """Return package values from the real engine, with look-ahead disabled so that all terms share their runs."""
     settings = {"talks.on_the_table": on_the_table, "worth.runs": runs, "payoff.peace_ends": 0.0}
     setting = resolve_talks(settings=settings | {f"table.{key}": value for key, value in tables.items()})
-    return PackageValues(setting, simulated(setting.values["worth.seed"], runs, 2))
+    return AddedEffects(setting, simulated(setting.values["worth.seed"], runs, 2))
 
 
-def direct(worth: PackageValues, words: dict[str, str]) -> Floats:
+def direct(worth: AddedEffects, words: dict[str, str]) -> Floats:
     """Return a package's outcomes by simulating it directly, without the additive approximation."""
     times = Times(RHO, worth.years, HALF)
     code = code_of(words)
@@ -345,7 +346,7 @@ def fetched(reliability=0.5, seed=1, runs=6):
     """Return a scenario's runs with the in-memory cache cleared, as in a new process."""
     run_cache._MEMORY.clear()
     return simulated(seed, runs, 1)(
-        PackageValues(setting_of(reliability=reliability), Reliable()).scenario(PLAN)
+        AddedEffects(setting_of(reliability=reliability), Reliable()).scenario(PLAN)
     )
 
 
@@ -405,6 +406,6 @@ def test_an_unwritable_cache_does_not_change_results(counted, own_cache):
 @pytest.mark.slow
 def test_a_negotiated_guarantee_needs_about_180_scenarios():
     simulate = Reliable()
-    worth = PackageValues(resolve_talks(settings={"talks.guarantee": "negotiated"}), simulate)
+    worth = AddedEffects(resolve_talks(settings={"talks.guarantee": "negotiated"}), simulate)
     assert worth.table().shape == (4, space().size, len(FEATURES))
     assert 170 <= len(simulate.asked) <= 190

@@ -3,7 +3,8 @@
 import pytest
 
 import ceasefire
-from experiments.talks import engine, shipped
+from experiments.talks import engine
+from experiments.talks.earlier import shipped
 from tests.support.small_sweep import run_here
 
 pytestmark = pytest.mark.slow

@@ -5,7 +5,7 @@ import pytest
 from environment.talks.packages import code_of, issues
 from experiments.compiled import packed
 from experiments.talks import shared_tables
-from experiments.talks.additive_outcomes import APART, CORE
+from experiments.talks.earlier.additive_outcomes import APART, CORE
 from experiments.talks.run_cache import with_own_set
 from experiments.talks.setting import resolve_talks
 from experiments.talks.terms import ceasefire

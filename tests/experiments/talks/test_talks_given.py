@@ -25,11 +25,11 @@ from environment.talks.packages import (
 )
 from experiments.designs.study import load_study, override
 from experiments.settings.scenario import resolve
+from experiments.talks.earlier.added_effects import AddedEffects
 from experiments.talks.engine import course, worth_of
 from experiments.talks.outcomes import admitted
 from experiments.talks.setting import guarantees_of, resolve_talks
 from experiments.talks.terms import ceasefire as ceasefire_of
-from experiments.talks.worth import PackageValues
 from tests.support.talks_tables import GIVES_WAY
 
 KM2 = 5500.0
@@ -97,7 +97,7 @@ def test_the_control_has_no_guarantee_and_no_troops():
 
 
 def test_the_comparison_with_monitoring_only_needs_no_further_simulation():
-    worth = PackageValues(resolve_talks(), lambda scenario: np.empty(0))
+    worth = AddedEffects(resolve_talks(), lambda scenario: np.empty(0))
     assert len(worth.codes) == 39 and set(worth.without_guarantees.codes) <= set(worth.codes)
 
 

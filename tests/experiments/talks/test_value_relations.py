@@ -8,7 +8,7 @@ import pytest
 from agents.talks.preferences import DIRECT_WAR, PEACE, RETURN, VIOLENCE, Preferences
 from environment.talks.packages import CONSISTENT, UKRAINE, code_of
 from experiments.settings.scenario import resolve
-from experiments.talks.additive_outcomes import summarise
+from experiments.talks.earlier.additive_outcomes import summarise
 from experiments.talks.run_cache import simulate_runs
 from experiments.talks.setting import resolve_talks
 from experiments.talks.terms import ceasefire

@@ -24,7 +24,9 @@ from agents.talks.preferences import FEATURES, PEACE
 from environment.rules.talks import later_share, later_weight, rate_per_year, regrouped
 from environment.talks.packages import Space, code_of, issue_of, issues, number_of, package_words
 from experiments.talks.guarantee import RESPONDING
+from experiments.talks.run_cache import ABROGATION, COLLAPSE
 from experiments.talks.setting import WITHOUT_GUARANTEE
+from experiments.talks.worth import Times
 
 type Floats = NDArray[np.float64]
 
@@ -34,16 +36,6 @@ APART = ("term",)
 """Issues that change nothing within the simulated years."""
 FOR_EVER = 1e6
 """A number of years that is effectively infinite at every allowed discount rate."""
-COLLAPSE, ABROGATION = 1, 2
-
-
-@dataclass(frozen=True)
-class Times:
-    """The annual discount rate, the number of simulated years, and the half-life of the power shift in years."""
-
-    discount: float
-    years: float
-    half_life: float
 
 
 @dataclass(frozen=True)
@@ -323,12 +315,6 @@ def _changed(code: int, issue: str, option: str) -> int:
     if any(words[other] not in allowed for other, allowed in chosen.needs.items()):
         return code
     return code_of(words)
-
-
-@cache
-def framework_code(code: int) -> int:
-    """Return the code of a package without the terms that leave its framework unchanged."""
-    return code_of({issue: option for issue, option in package_words(code).items() if issue in CORE + APART})
 
 
 @cache

@@ -1,7 +1,7 @@
 """Precomputed package values for the built-in guarantees and common reliabilities, so that talks start immediately.
 
-``python -m experiments.talks.shipped`` updates the file. Its summaries are indexed by `PackageValues.key`, so other
-settings reuse those that apply to them. The file is used only if its key is current
+``python -m experiments.talks.earlier.shipped`` updates the file. Its summaries are indexed by `AddedEffects.key`,
+so other settings reuse those that apply to them. The file is used only if its key is current
 (`experiments.versioning.outdated`). An earlier model version may keep its file as ``model_versions/N-worth.npz``.
 """
 
@@ -22,17 +22,17 @@ from numpy.typing import NDArray
 
 from environment.frameworks.names import PLAN
 from environment.support.user_files import replacing
-from experiments.running.progress import announce, bar
+from experiments.running.progress import bar
 from experiments.running.workers import processors
 from experiments.settings.scenario import listed_frameworks
-from experiments.talks.additive_outcomes import Rates, Summary, Times
-from experiments.talks.run_cache import simulated
+from experiments.talks.earlier.added_effects import AddedEffects, Stored, simulator
+from experiments.talks.earlier.additive_outcomes import Rates, Summary
 from experiments.talks.setting import Setting, resolve_talks
-from experiments.talks.worth import MOST_TRUST, PackageValues, Stored
+from experiments.talks.worth import MOST_TRUST, Times
 from experiments.versioning.earlier_versions import FOLDER
 from experiments.versioning.model_record import digest_of, recorded
 from experiments.versioning.outdated import REASONS, Key, current_key
-from experiments.versioning.probe import is_probed, probe_digest
+from experiments.versioning.probe import announce_probe, probe_digest
 
 type Floats = NDArray[np.float64]
 
@@ -46,7 +46,7 @@ NOT_IN_KEY = ("estimator",)
 
 
 class _File(NamedTuple):
-    """The file's key, its summaries by `PackageValues.key`, and the `_coverage` with which it was written."""
+    """The file's key, its summaries by `AddedEffects.key`, and the `_coverage` with which it was written."""
 
     key: Any
     rows: dict[int, Floats]
@@ -56,7 +56,7 @@ class _File(NamedTuple):
 class Valuation(NamedTuple):
     """The package values of some talks, and the levels of trust at which the file has them."""
 
-    worth: PackageValues
+    worth: AddedEffects
     trusts: tuple[float, ...]
 
 
@@ -66,7 +66,7 @@ def lookup(model_version: int | None) -> Stored:
 
 
 def find(key: int) -> Summary | None:
-    """Return the precomputed summary for a `PackageValues.key`, or None if it is missing or outdated."""
+    """Return the precomputed summary for a `AddedEffects.key`, or None if it is missing or outdated."""
     row = _read().rows.get(key)
     if row is None or _why_unusable():
         return None
@@ -139,19 +139,14 @@ def _valuations(threads: int = 1) -> list[Valuation]:
     The file has every built-in guarantee, at every level of trust that runs reach.
     """
     default = resolve_talks()
-    simulate = simulated(
-        seed=int(default.values["worth.seed"]),
-        runs=int(default.values["worth.runs"]),
-        threads=threads,
-        calibrated=default.is_calibrated,
-    )
+    simulate = simulator(default, threads)
     settings = [(default, _reached_trusts(default))]
     settings += [(resolve_talks(settings={"reliability": each}), TRUSTS) for each in RELIABILITIES]
     for name in listed_frameworks():
         if name != PLAN:
             setting = resolve_talks(name)
             settings.append((setting, _reached_trusts(setting)))
-    return [Valuation(PackageValues(setting, simulate, find), trusts) for setting, trusts in settings]
+    return [Valuation(AddedEffects(setting, simulate, find), trusts) for setting, trusts in settings]
 
 
 def _reached_trusts(setting: Setting) -> tuple[float, ...]:
@@ -163,7 +158,7 @@ def _reached_trusts(setting: Setting) -> tuple[float, ...]:
 
 
 def _entries(valuation: Valuation, codes: list[int]) -> Iterator[tuple[int, Times, float, int | None]]:
-    """Yield the arguments of `PackageValues.summary` for each precomputed entry of some packages.
+    """Yield the arguments of `AddedEffects.summary` for each precomputed entry of some packages.
 
     The jackknife needs those at a trust of 1, and those at 0, which value the years after a guarantee expires.
     """
@@ -201,21 +196,14 @@ def _read(path: Path | None = None) -> _File:
 
 @cache
 def _why_unusable() -> str:
-    _announce_probe()
+    announce_probe()
     return _key().why_outdated(_read().key, ignored=NOT_IN_KEY)
 
 
 @cache
 def _is_model_unchanged() -> bool:
-    _announce_probe()
+    announce_probe()
     return probe_digest() == recorded().probe
-
-
-def _announce_probe() -> None:
-    if not is_probed():
-        announce(
-            "checking once that the precomputed package values fit this installation (about ten seconds)"
-        )
 
 
 if __name__ == "__main__":
