@@ -43,6 +43,16 @@ LIMITED = (
     "simulated, so one that just qualifies can be missed."
 )
 STAKES = basis("Stakes and red lines are assumed.")
+FAIR_SHARE = 0.5
+"""A package has a fair chance of being signed if it has this share of the likeliest package's chance."""
+HARDLY_ANY = 0.05
+"""The share of drawn stakes that must allow some package, or else none has a fair chance."""
+SIGNABLE = (
+    f"A package is signable if its chance of being signed is at least {SHARES.level(FAIR_SHARE)} of the likeliest "
+    "package's. The stated chances come from fresh draws of the stakes."
+)
+DOUBTFUL = 0.25
+"""The share of drawn stakes that must reverse a side's verdict for a note to say so."""
 
 
 class BlockedTerm(NamedTuple):
@@ -60,7 +70,7 @@ class Search(NamedTuple):
     Attributes
     ----------
     packages, signable
-        The number of packages with the options that the user fixed, and of those that both sides would sign.
+        The number of packages with the options that the user fixed, and of those with a fair chance of being signed.
     qualifies
         Whether the package is signable and within the limits. If none is, it is only the most durable.
     limits
@@ -165,6 +175,23 @@ class PackageExhibit:
             )
         return "Russia and Ukraine would sign this package"
 
+    @property
+    def finding(self) -> str:
+        """The verdict, or for a signable best package its chance, without a full stop."""
+        search = self._facts.search
+        return _both_sign(search, "this package") if search and search.signable else self.verdict
+
+    def _doubts(self) -> Iterator[str]:
+        """Yield a note on each side whose verdict is often reversed under other stakes."""
+        for side in SIDES:
+            chance = self._facts.acceptance[side].value
+            reversed_share = 1.0 - chance if self._facts.verdicts[side].accepts else chance
+            if reversed_share >= DOUBTFUL:
+                yield (
+                    f"{side}'s verdict is for its most likely stakes, and is reversed in "
+                    f"{SHARES.level(reversed_share)} of cases."
+                )
+
     def _verdict_lines(self) -> list[str]:
         return [f"{self.verdict}.", *map(self._reply, SIDES)]
 
@@ -172,9 +199,10 @@ class PackageExhibit:
         facts = self._facts
         survival = SHARES.level(facts.survival.value)
         signable = counted(search.signable, "signable package")
-        both = f"Both sides sign it in {SHARES.level(search.both_sign.value)} of cases."
+        both = f"{_both_sign(search, 'it')}."
         if not search.signable:
-            none = f"Both sides would sign none of {counted(search.packages, 'package')}."
+            packages = counted(search.packages, "package")
+            none = f"In over {SHARES.level(1.0 - HARDLY_ANY)} of cases, both sides would sign none of {packages}."
             return [
                 f"{none} The most durable would last a year in {survival} of runs.",
                 *self._verdict_lines(),
@@ -227,6 +255,10 @@ class PackageExhibit:
     def _notes(self) -> Iterator[str]:
         facts = self._facts
         yield from facts.notes
+        if facts.search and facts.search.signable:
+            yield SIGNABLE
+        else:
+            yield from self._doubts()
         if FLEXIBLE_RUSSIA in facts.verdicts:
             yield FIRM
         yield STAKES
@@ -257,7 +289,7 @@ class PackageExhibit:
         search = self._facts.search
         heads, *rows = self._terms()
         if search:
-            question = "Which package lasts longest, of those that both sides would sign?"
+            question = "Which package lasts longest, of those with a fair chance of being signed?"
             results = self._search_lines(search)
         else:
             question = "Would this package be signed, and would it last?"
@@ -283,6 +315,10 @@ class PackageExhibit:
             bars += f" for signing, and otherwise {Bracket.RANGE.value}s"
         package = f"The package: {package_sentence(facts.package, facts.guarantee_title)}."
         return [package, *self.exhibit().conditions, f"{bars} ({facts.survival.runs:,} runs)."]
+
+
+def _both_sign(search: Search, package: str) -> str:
+    return f"Both sides sign {package} in {SHARES.level(search.both_sign.value)} of cases"
 
 
 def _name_of(term: BlockedTerm) -> str:

@@ -1,9 +1,10 @@
-"""Find the most durable package that both sides would sign, and what each blocked term would add to it."""
+"""Find the most durable package with a fair chance of being signed, and what each blocked term would add to it."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from functools import cached_property
+from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -14,12 +15,12 @@ from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference, level
 from analysis.estimation.goal import LIMIT, Goal, Limit
 from analysis.estimation.quantities import ONE_YEAR_SURVIVAL
-from analysis.talks.package_exhibit import BlockedTerm
+from analysis.talks.package_exhibit import FAIR_SHARE, HARDLY_ANY, BlockedTerm
 from environment.errors import BadInput
-from environment.talks.packages import EUROPE, PARTIES, PRINCIPALS, UKRAINE, US, is_given, issues
+from environment.talks.packages import EUROPE, PARTIES, PRINCIPALS, RUSSIA, UKRAINE, US, is_given, issues
 from experiments.settings.scenario import partner_tiers
 from experiments.talks import terms
-from experiments.talks.one_package import calibrated_runs
+from experiments.talks.one_package import calibrated_runs, drawn_preferences
 from experiments.talks.outcomes import in_zone
 from experiments.talks.setting import Setting
 
@@ -29,6 +30,25 @@ MOST_TRIED = 10
 """The number of promising packages that are simulated to find one within the limits."""
 LEAST_GAIN = 1e-3
 """The share of the future at peace that a term must add to be listed."""
+CHOOSING_DRAWS = range(2**30, 2**30 + 200)
+"""The draws of the stakes that choose a package. The stated chances come from other draws, which count from 0."""
+NAMES = (*PARTIES[:US], "the United States", "Europe")
+"""The parties, as a sentence names them."""
+
+
+class Replies(NamedTuple):
+    """The replies to every package, under each of the `CHOOSING_DRAWS`.
+
+    Attributes
+    ----------
+    signed
+        Whether a package would be signed, with shape (draws, packages).
+    consents
+        Whether each party would consent to it, with shape (draws, packages, parties).
+    """
+
+    signed: Bools
+    consents: Bools
 
 
 def read_limits(limits: Mapping[str, object] | None) -> Sequence[Limit]:
@@ -45,23 +65,38 @@ def read_limits(limits: Mapping[str, object] | None) -> Sequence[Limit]:
 
 
 class Packages:
-    """The packages of some talks, as the parties see them at their most likely stakes.
+    """The packages of some talks: who would sign them, and how their cease-fires would fare.
 
     `table` has the package values. Each package's cease-fire is simulated with the same `seed` and `runs`.
     """
 
     def __init__(self, setting: Setting, table: Floats, seed: int, runs: int) -> None:
         self.setting, self._seed, self._runs = setting, seed, runs
-        self._peace = table[UKRAINE][:, PEACE]
-        preferences = Preferences(setting.space, setting.values, table)
-        self.gains = preferences.gains(float(setting.values["forecast.donetsk_km2"]))
+        self._table = table
+        self._peace = table[UKRAINE][: setting.space.size, PEACE]
+        self.likely_gains = _gains(Preferences(setting.space, setting.values, table))
         self._arms: dict[int, Arm] = {}
         self._levels: dict[tuple[int, str], Estimate] = {}
 
     @cached_property
-    def signable(self) -> Bools:
-        """The mask of the packages that both sides prefer to war, and that nobody vetoes."""
-        return in_zone(self.setting, self.gains)
+    def _replies(self) -> Replies:
+        signed, consents = [], []
+        for draw in CHOOSING_DRAWS:
+            gains = _gains(drawn_preferences(self.setting, self._seed, draw, self._table))
+            signed.append(in_zone(self.setting, gains))
+            consents.append(self._consents(gains))
+        return Replies(np.array(signed), np.array(consents))
+
+    def _consents(self, gains: Floats) -> Bools:
+        """Return whether each side prefers a package to war and each partner allows it, by package and party."""
+        space, values = self.setting.space, self.setting.values
+        by_us = admitted_by_us(space, gains[:, US], values["talks.conditionality"], is_given(values))
+        by_europe = admitted_by_europe(space, gains[:, EUROPE], is_given(values))
+        return np.column_stack([gains[:, RUSSIA] >= 0.0, gains[:, UKRAINE] >= 0.0, by_us, by_europe])
+
+    def signable(self, among: Bools) -> Bools:
+        """Return the mask of those of some packages that have a fair chance of being signed."""
+        return with_fair_chance(self._replies.signed & among)
 
     def arm(self, place: int) -> Arm:
         """Return the first year of a package's cease-fires."""
@@ -120,38 +155,52 @@ class Packages:
         return list(np.flatnonzero((choices != choices[place]).sum(axis=1) == 1).tolist())
 
     def vetoes(self, place: int) -> list[str]:
-        """Return those of the United States and Europe that would withhold what a package needs of them."""
-        space, values = self.setting.space, self.setting.values
-        admitted = {
-            "the United States": admitted_by_us(
-                space, self.gains[:, US], values["talks.conditionality"], is_given(values)
-            ),
-            "Europe": admitted_by_europe(space, self.gains[:, EUROPE], is_given(values)),
-        }
-        return [name for name, packages in admitted.items() if not packages[place]]
+        """Return those of the United States and Europe that would veto a package, at their most likely stakes."""
+        consents = self._consents(self.likely_gains)[place]
+        return [NAMES[partner] for partner in (US, EUROPE) if not consents[partner]]
 
     def blocked_terms(self, place: int, among: Bools) -> list[BlockedTerm]:
         """Return the single changes to a package that would lengthen the peace, the largest first."""
         choices = self.setting.space.choices
         is_more_durable = self._peace > self._peace[place] + LEAST_GAIN
+        signable = self.signable(among)
         blocked = []
         for other in (other for other in self._neighbours(place) if among[other] and is_more_durable[other]):
             number = int((choices[other] != choices[place]).argmax())
             issue = issues()[number]
             added = difference(ONE_YEAR_SURVIVAL, self.arm(other), self.arm(place))
+            blockers = ["the limit"] if signable[other] else self._blockers(other, place)
             blocked.append(
-                BlockedTerm(
-                    issue.name, issue.options[choices[other, number]].name, added, self._blockers(other)
-                )
+                BlockedTerm(issue.name, issue.options[choices[other, number]].name, added, blockers)
             )
         return sorted(blocked, key=lambda term: -term.added.value)
 
-    def _blockers(self, place: int) -> list[str]:
-        """Return who would not sign a more durable package. If all would, only a limit can have ruled it out."""
-        sides = []
-        for side in PRINCIPALS:
-            if self.gains[place, side] <= REFUSED:
-                sides.append(f"{PARTIES[side]}'s red line")
-            elif self.gains[place, side] < 0.0:
-                sides.append(PARTIES[side])
-        return [*sides, *self.vetoes(place)] or ["the limit"]
+    def _blockers(self, other: int, place: int) -> list[str]:
+        """Return who refuses the `other` package in most of the draws that allow only the one at `place`.
+
+        If nobody does, it is the party that refuses most often.
+        """
+        signed, consents = self._replies
+        lost = signed[:, place] & ~signed[:, other]
+        refusals = (~consents[lost, other]).sum(axis=0)
+        is_blocker = (refusals > lost.sum() / 2) | (refusals == refusals.max())
+        blockers = []
+        for party in np.flatnonzero(is_blocker):
+            has_red_line = party in PRINCIPALS and self.likely_gains[other, party] <= REFUSED
+            blockers.append(f"{NAMES[party]}'s red line" if has_red_line else NAMES[party])
+        return blockers
+
+
+def with_fair_chance(signed: Bools) -> Bools:
+    """Return the mask of the packages that are signed at least `FAIR_SHARE` times as often as the likeliest one.
+
+    `signed` has the shape (draws, packages). No package has a fair chance if `HARDLY_ANY` draws allow one.
+    """
+    counts = signed.sum(axis=0)
+    if signed.any(axis=1).mean() < HARDLY_ANY:
+        return np.zeros(len(counts), np.bool_)
+    return np.asarray(counts >= FAIR_SHARE * counts.max())
+
+
+def _gains(preferences: Preferences) -> Floats:
+    return preferences.gains(float(preferences.values["forecast.donetsk_km2"]))

@@ -47,8 +47,8 @@ class PackageResults(PackageFacts, Result):
     package_values : {"precomputed", "partly precomputed", "simulated"}
         Where the sides' values of the packages come from.
     search : Search or None
-        For ``best``: the number of ``packages``, how many are ``signable``, whether this one ``qualifies``, the chance
-        that ``both_sign`` it, and the ``blocked`` terms that would lengthen the peace.
+        For ``best``: the number of ``packages``, how many are ``signable`` with a fair chance, whether this one
+        ``qualifies``, the chance that ``both_sign`` it, and the ``blocked`` terms that would lengthen the peace.
 
     Examples
     --------
@@ -144,5 +144,5 @@ class PackageResults(PackageFacts, Result):
             for (label, found), colour, text in zip(self._rows().items(), colours, texts, strict=True)
         ]
         survival = format_percent(self.survival.value)
-        finding = f"{words.verdict}; if signed, its chance of lasting a year is {survival}"
+        finding = f"{words.finding}; if signed, its chance of lasting a year is {survival}"
         return plot_cases(ax, cases, finding, "chance in the model", words.chart_notes(), ["Chance"])
