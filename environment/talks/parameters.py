@@ -2,13 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from functools import cache
+from itertools import product
 from typing import Any
 
 from environment.errors import BadInput
 from environment.parameters import Spec, Value, check, read_specs
-from environment.talks.packages import ALL, GIVEN_ISSUES, OPEN, PARTIES, READING, allowed, issues, red_lines
+from environment.talks.packages import (
+    ALL,
+    GIVEN_ISSUES,
+    OPEN,
+    PARTIES,
+    READING,
+    Issue,
+    allowed,
+    issues,
+    issues_in,
+    red_lines,
+    refuse_added,
+)
 
 DRAWN = (
     "weight.",
@@ -55,6 +68,28 @@ def schema() -> Mapping[str, Spec]:
         meaning = f"cost to {_the(line.party)} of giving up its red line '{line.said}'"
         specs[key] = _stake(key, line.cost, meaning, "assumed", f"range: judgement; red line: {line.source}")
     return specs
+
+
+@cache
+def added_keys(model_version: int) -> frozenset[str]:
+    """Return the keys of the parameters that belong to issues and options which a model version lacks."""
+    return frozenset(_named_by_keys(issues()).keys() - _named_by_keys(issues_in(model_version)).keys())
+
+
+def refuse_added_keys(model_version: int, settings: Mapping[str, Any]) -> None:
+    """Raise `BadInput` if the key of a setting belongs to an issue or option that a model version lacks."""
+    for key in sorted(added_keys(model_version) & settings.keys()):
+        refuse_added(model_version, key, *_named_by_keys(issues())[key])
+
+
+def _named_by_keys(some_issues: Iterable[Issue]) -> dict[str, tuple[str, str | None]]:
+    """Return the issue and any option that each of the parameters of some issues names, by key."""
+    named: dict[str, tuple[str, str | None]] = {}
+    for issue in some_issues:
+        named[f"table.{issue.name}"] = issue.name, None
+        for option, party in product(issue.options, PARTIES):
+            named[f"stakes.{issue.name}.{option.name}.{party.lower()}"] = issue.name, option.name
+    return named
 
 
 def _the(party: str) -> str:

@@ -17,9 +17,10 @@ from environment.frameworks.framework import Framework
 from environment.frameworks.names import OBSERVE_ONLY, PLAN
 from environment.parameters import Value
 from environment.support.formatting import listed
-from environment.talks.packages import ALL, issue_of
+from environment.talks.packages import ALL, Option, issue_of, issues_in, number_of
 from experiments.settings.scenario import KEPT_IN_COMPARISON, Scenario, load_framework, partner_tiers, shipped
 from experiments.settings.table import CLAUSE
+from experiments.versioning.earlier_versions import version_number
 
 RESPONDING = tuple(
     option.name for option in issue_of("guarantee").options if frameworks.load(option.framework).tiers
@@ -45,12 +46,15 @@ class Guarantee:
         What sentences call it; empty if the option's own label does.
     is_own
         Whether its clauses differ from those of the option.
+    model_version
+        The earlier version of the model whose options it uses; None for the current one.
     """
 
     framework: Framework
     option: str
     title: str
     is_own: bool
+    model_version: int | None = None
 
     @classmethod
     def of(cls, ceasefire: Scenario, source: object) -> Guarantee:
@@ -60,9 +64,9 @@ class Guarantee:
         is_own = clauses_of(framework) != clauses_of(built_in(option, version))
         title = frameworks.short_title(framework)
         if is_own and _has_users_clauses(ceasefire):
-            return cls(framework, option, f"“{title} {MODIFIED}”", is_own)
+            return cls(framework, option, f"“{title} {MODIFIED}”", is_own, version)
         is_named_by_option = source == option or framework.name == built_in(option, version).name
-        return cls(framework, option, "" if is_named_by_option else f"“{title}”", is_own)
+        return cls(framework, option, "" if is_named_by_option else f"“{title}”", is_own, version)
 
     @property
     def has_partners(self) -> bool:
@@ -154,19 +158,24 @@ def fitting_options(guarantee: Guarantee) -> dict[str, Narrowing]:
     def undoes(key: str, value: Value) -> bool:
         return own[key] not in (value, *(clauses[key.removeprefix(CLAUSE)] for clauses in usual))
 
-    options = issue_of("monitoring").options
+    options = _options_in(guarantee.model_version, "monitoring")
     kept = [option.name for option in options if not any(undoes(*clause) for clause in option.set.items())]
     if len(kept) < len(options):
         fitting["monitoring"] = Narrowing(kept, "has its own clauses on monitoring", "no deal replaces them")
     return fitting
 
 
+def _options_in(model_version: int | None, issue: str) -> tuple[Option, ...]:
+    return issues_in(version_number(model_version))[number_of(issue)].options
+
+
 def _closest_option(framework: Framework, source: object, model_version: int | None) -> str:
     """Return the option that promises the same measures, or else the plan with or without the United States."""
     if not (partner_tiers(framework) or framework.deployment.on_line.value):
         return OBSERVE_ONLY
-    named_only = [option.name for option in issue_of("guarantee").options if option.only_if_named]
-    for option in RESPONDING:
+    options = _options_in(model_version, "guarantee")
+    named_only = [option.name for option in options if option.only_if_named]
+    for option in (each.name for each in options if each.name in RESPONDING):
         is_candidate = option == source if source in named_only else option not in named_only
         if is_candidate and _promise(built_in(option, model_version)) == _promise(framework):
             return option

@@ -3,7 +3,7 @@
 There is one engine. A rule that changes gets a parameter, and one value of that parameter gives the earlier rule. An
 earlier version is therefore data, in ``model_versions/``: its defaults (``N.json``), its posterior draws (``N.csv``),
 its presets and ranges, with its values of the later parameters (``N.toml``), and the values of the exercise's treaties
-(``N.npy``, see `game.treaties.package_values`).
+(``N.npy``, see `game.treaties.package_values`). Its issues and options are in ``environment/data/frozen_issues.toml``.
 """
 
 from __future__ import annotations
@@ -86,8 +86,13 @@ def without_later(number: int | None, values: Mapping[str, Value]) -> dict[str, 
 
     None stands for the current version, which lacks the parameters of rules that were added switched off.
     """
-    later = later_parameters(number or identity.SEMANTICS)
+    later = later_parameters(version_number(number))
     return {key: value for key, value in values.items() if later.get(key) != value}
+
+
+def version_number(number: int | None) -> int:
+    """Return the number of a model version, where None stands for the current one."""
+    return number or identity.SEMANTICS
 
 
 def version_defaults(number: int | None, defaults: Mapping[str, Value]) -> dict[str, Value]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
+from environment.talks.parameters import added_keys
 from experiments.versioning import identity, model_record, probe
 from experiments.versioning.earlier_versions import later_parameters
 
@@ -30,7 +31,7 @@ def changed_behaviour() -> str:
 def unlisted_parameters() -> str:
     """Return a message if a new parameter is missing from the ``[later]`` tables, and otherwise an empty string."""
     latest = max(int(file.stem) for file in model_record.FOLDER.glob("*.toml"))
-    known = {*model_record.recorded(latest).defaults, *later_parameters(latest)}
+    known = {*model_record.recorded(latest).defaults, *later_parameters(latest), *added_keys(latest)}
     unlisted = sorted(model_record.current_defaults().keys() - known)
     if not unlisted:
         return ""
