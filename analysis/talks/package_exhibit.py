@@ -218,6 +218,7 @@ class PackageExhibit:
         rows = [
             [issue.title, option_label(issue.name, facts.package[issue.name], facts.guarantee_title)]
             for issue in issues()
+            if issue.name in facts.package
         ]
         return [["issue", "term"], *rows]
 

@@ -11,7 +11,8 @@ from analysis.answers.asking.shared_agreements import PointPair, SharedAgreement
 from analysis.estimation.factorial import Effect, Factorial, moved
 from analysis.estimation.talks_quantities import AGREED, NO_DEAL, option_key
 from analysis.talks.answer import standalone_label
-from environment.talks.packages import PARTIES, RUSSIA, UKRAINE, Issue, Option, issues
+from environment.talks.packages import PARTIES, RUSSIA, UKRAINE, Issue, Option, issues_in, refuse_added
+from experiments.versioning.earlier_versions import version_number
 
 
 class OptionShare(NamedTuple):
@@ -57,12 +58,17 @@ class Terms:
     """
 
     def __init__(self, experiment: Experiment, asked: Sequence[Issue]) -> None:
-        self.asked = asked
+        version = version_number(experiment.facts.study.model_version())
+        for issue in asked:
+            refuse_added(version, "quantity", issue.name)
+        by_name = {issue.name: issue for issue in issues_in(version)}
+        self.asked = [by_name[issue.name] for issue in asked]
+        self.other_issues = [issue for issue in by_name.values() if issue not in self.asked]
         self.layout = experiment.layout
         self.agreement = experiment.factorial(AGREED)
         no_deal = experiment.factorial(NO_DEAL)
         self._shares: dict[str, list[OptionShare]] = {}
-        for issue in issues():
+        for issue in by_name.values():
             options = sorted(issue.options, key=advantage_to_russia, reverse=True)
             shares = [
                 OptionShare(issue, each, experiment.factorial(option_key(issue, each))) for each in options
@@ -131,7 +137,7 @@ class Terms:
     @cached_property
     def _open_issues(self) -> list[list[OptionShare]]:
         """The agreed options of each other issue on which the talks differ."""
-        other_issues = [self.agreed_options(issue) for issue in issues() if issue not in self.asked]
+        other_issues = [self.agreed_options(issue) for issue in self.other_issues]
         return [shares for shares in other_issues if len(shares) > 1]
 
     @property

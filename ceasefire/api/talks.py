@@ -20,6 +20,7 @@ from environment.errors import BadInput, CeasefireError, nearest
 from environment.frameworks.names import PLAN
 from environment.support.formatting import counted
 from environment.support.plain_values import plain_arguments, whole_number
+from environment.talks.packages import refuse_added
 from experiments.running.activity import Activity, listening, working_on
 from experiments.running.progress import announce, bar, showing_progress
 from experiments.running.warmup import warm
@@ -30,6 +31,7 @@ from experiments.talks.engine import ENGINES, course, prepare, worth_of
 from experiments.talks.outcomes import OUTCOMES
 from experiments.talks.setting import WITHOUT_GUARANTEE, Setting, refuse_package_settings, resolve_talks
 from experiments.talks.worth import VALUING, Job, ProgressCallback
+from experiments.versioning.earlier_versions import version_number
 
 if TYPE_CHECKING:
     from analysis.results.talks.study_results import TalksResults
@@ -206,7 +208,7 @@ def _checked_engine(engine: str | None) -> str:
 
 def _checked_study(study: Study) -> Study:
     """Return a study whose quantities have the names of the talks; raise `BadInput` if talks cannot run it."""
-    from analysis.estimation.talks_quantities import talks_quantity
+    from analysis.estimation.talks_quantities import ISSUES, talks_quantity
 
     if study.is_what_if:
         allowed = "a comparison of cease-fires; for talks, use ceasefire sweep with --vary"
@@ -225,7 +227,11 @@ def _checked_study(study: Study) -> Study:
         changes["answer"] = study.answer.model_copy(
             update={"also": (*map(talks_quantity, study.answer.also),)}
         )
-    return study.model_copy(update=changes)
+    study = study.model_copy(update=changes)
+    for name in (study.quantity or "", *(study.answer.also if study.answer else ())):
+        if name in ISSUES:
+            refuse_added(version_number(study.model_version()), "quantity", ISSUES[name].name)
+    return study
 
 
 def _as_stored(study: Study, folder: Path) -> Study:

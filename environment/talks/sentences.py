@@ -37,7 +37,8 @@ def option_phrase(issue: str, option: str, guarantee_title: str = "") -> str:
 
 def package_sentence(package: Mapping[str, str], guarantee_title: str = "") -> str:
     """Describe a package in one line: the line, the guarantee, and every other option that is not the default."""
-    stated = [each.name for each in issues() if each.place(package[each.name]) or each.name in SAID_ALWAYS]
+    settled = (each for each in issues() if each.name in package)
+    stated = [each.name for each in settled if each.place(package[each.name]) or each.name in SAID_ALWAYS]
     return "; ".join(option_phrase(issue, package[issue], guarantee_title) for issue in stated)
 
 

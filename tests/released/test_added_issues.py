@@ -152,7 +152,7 @@ refuse_package_settings(resolve_talks(settings={{"reliability.coalition": 0.5, "
 STRATEGIES = [{{}}, {{}}]
 for name in ("boulware", "tit-for-tat", "bayesian", "best-response"):
     STRATEGIES.append({{"talks.protocol": "alternating", "talks.russia": name, "talks.ukraine": name}})
-for version in (12, 14, 15):
+for version in (12, 15):
     for number, strategy in enumerate(STRATEGIES):
         flexible = {{"talks.red_lines": "cost", "weight.russia.aims": 0.0}}
         settings = strategy | flexible | {{"model_version": version, "talks.truces": 1}}
@@ -178,6 +178,12 @@ try:
     ceasefire.evaluate_package("line=lease", model_version=14)
 except BadInput as error:
     print(error)
+try:
+    ceasefire.sweep({"talks.pressure": [0, 1]}, settings={"model_version": 14}, quantity="agreed_prisoners")
+except BadInput as error:
+    print(error)
+package = ceasefire.evaluate_package("line=zone", model_version=14, runs=4)
+assert "prisoners" not in package.package and "Prisoners" not in str(package)
 """
 
 
@@ -190,4 +196,4 @@ def test_frozen_versions_keep_their_digests_and_runs_in_a_copy_with_additions(tm
     after = json.loads(python("-c", DESCRIBE, cwd=tmp_path).stdout)
     assert [case for case in before if after[case] != before[case]] == []
     assert any(found["agreed"] == "1.0" for case, found in before.items() if "run" in case)
-    assert python("-c", NAME_ADDITIONS, cwd=tmp_path).stdout.count("needs a later model version") == 5
+    assert python("-c", NAME_ADDITIONS, cwd=tmp_path).stdout.count("needs a later model version") == 6

@@ -30,7 +30,7 @@ from analysis.wording.assumptions import assuming, assuming_briefly
 from analysis.wording.phrases import MONTE_CARLO
 from environment.errors import BadInput
 from environment.support.formatting import format_points
-from environment.talks.packages import Issue, issues
+from environment.talks.packages import Issue
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -95,9 +95,8 @@ class TermsResults(QuantityResults):
         """Yield the rows of ``answer.csv``: the share of every option, and every change."""
         terms = self._terms
         asked_shares = [terms.agreement, *self._asked_shares.values()]
-        other_issues = [issue for issue in issues() if issue not in terms.asked]
         other_shares = [
-            share.factorial for issue in other_issues for share in terms.shares(issue) if share.option
+            share.factorial for issue in terms.other_issues for share in terms.shares(issue) if share.option
         ]
         for factorial in (*asked_shares, *other_shares):
             yield from level_rows(factorial)
