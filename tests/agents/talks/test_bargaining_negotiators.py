@@ -20,6 +20,7 @@ from agents.talks.negotiators import (
     TitForTat,
     View,
 )
+from environment.talks.packages import Space
 
 TURNS = 20
 
@@ -236,7 +237,7 @@ def test_first_draft_favours_the_worst_off_party_then_the_mediator():
     estimates = np.array([[4.0, 1.0], [2.0, 2.0], [3.0, 2.0], [1.0, 8.0]])  # least shares .125, .25, .25, .25
     own = np.array([0.0, 0.0, 1.0, 2.0])
     choices = np.arange(4)[:, None]
-    mediator = SingleText(estimates, own, choices)
+    mediator = SingleText(estimates, own, Space(choices))
     assert mediator.first(np.ones(4, np.bool_), 0.0) == 1
     assert mediator.first(np.ones(4, np.bool_), 0.1) == 3
     assert mediator.first(np.array([True, True, True, False]), 0.1) == 2
@@ -247,8 +248,8 @@ def test_a_party_objects_to_the_issue_whose_change_would_help_it_most():
     choices, mine, _ = domain(2)
     weights = np.array([0.1, 3.0, 0.1, 0.1])
     gains = additive(choices, mine, weights)
-    assert objection(gains, 0, choices) == 1
-    assert objection(gains, int(gains.argmax()), choices) == -1
+    assert objection(gains, 0, Space(choices)) == 1
+    assert objection(gains, int(gains.argmax()), Space(choices)) == -1
 
 
 @pytest.mark.slow
@@ -259,7 +260,7 @@ def test_a_revision_is_the_best_nearby_package_that_addresses_an_objection(text,
     choices, mine, theirs = domain(3)
     estimates = np.column_stack([additive(choices, v, np.ones(4)) - 1.0 for v in (mine, theirs)])
     free = np.arange(256) % 5 != 0
-    mediator = SingleText(estimates, np.zeros(256), choices)
+    mediator = SingleText(estimates, np.zeros(256), Space(choices))
     mediator.first(free, 0.5)
     named, best = issues - {-1}, -1
     least = (estimates / estimates.max(axis=0)).min(axis=1)
@@ -273,6 +274,6 @@ def test_a_revision_is_the_best_nearby_package_that_addresses_an_objection(text,
 
 def test_a_revision_is_never_the_text_itself():
     estimates, choices = np.array([[2.0, 2.0], [1.0, 1.0]]), np.array([[0], [1]])
-    mediator = SingleText(estimates, np.zeros(2), choices)
+    mediator = SingleText(estimates, np.zeros(2), Space(choices))
     assert mediator.revise(0, {0: -1}, ()) == 1
     assert mediator.revise(0, {0: -1}, (1,)) == -1

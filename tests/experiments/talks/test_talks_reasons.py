@@ -8,7 +8,7 @@ import pytest
 import ceasefire
 from agents.talks.mediation import joint_objection, objection
 from analysis.talks.negotiation import talks_story
-from environment.talks.packages import red_lines
+from environment.talks.packages import Space, red_lines
 
 LINES = {line.name: line for line in red_lines()}
 SHORT = {"talks.deadline_days": 40.0, "talks.breakdown_per_year": 0.0, "forecast.years": 30.0}
@@ -91,8 +91,8 @@ def test_a_declined_text_does_not_return_while_it_has_no_chance():
 
 
 def test_a_party_names_an_issue_if_only_two_changes_together_would_help():
-    choices = np.array([[0, 0, 0], [1, 0, 0], [0, 1, 0], [0, 0, 1], [0, 1, 1], [1, 1, 1]])
+    space = Space(np.array([[0, 0, 0], [1, 0, 0], [0, 1, 0], [0, 0, 1], [0, 1, 1], [1, 1, 1]]))
     gains = np.array([0.0, -1.0, -1.0, -1.0, 1.0, 2.0])
-    assert objection(gains, 0, choices) == -1
-    assert joint_objection(gains, 0, choices) == 1
-    assert joint_objection(gains, 5, choices) == -1
+    assert objection(gains, 0, space) == -1
+    assert joint_objection(gains, 0, space) == 1
+    assert joint_objection(gains, 5, space) == -1
