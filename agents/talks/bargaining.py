@@ -187,8 +187,9 @@ def _solution(gains: Floats, name: str) -> int:
 
 
 def _candidates(gains: Floats) -> Ints:
-    front = pareto_front(gains)
-    return np.asarray(front[zone(gains[front])])
+    """Return the acceptable part of the Pareto front. Only an acceptable package can dominate another one."""
+    places = np.flatnonzero(zone(gains))
+    return places[pareto_front(gains[places])] if places.size else places
 
 
 def _best(gains: Floats, among: Ints, key: Callable[[Floats], Floats]) -> int:
@@ -244,15 +245,17 @@ def distances(gains: Floats, chosen: int) -> dict[str, float]:
         each party's as a share of its ideal gain in the zone (a party whose ideal is 0 is left out); NaN without
         an agreement, or where the zone is empty.
     """
-    solved = solve(gains)
-    points = {name: getattr(solved, name) for name in RULES}
-    among = solved.front[zone(gains[solved.front])]
+    among = _candidates(gains)
     if chosen == NONE or not among.size:
-        return dict.fromkeys(("pareto", *points), math.nan)
+        return dict.fromkeys(("pareto", *RULES), math.nan)
     ideal = gains[among].max(axis=0)
-    shares = gains[:, ideal > 0.0] / ideal[ideal > 0.0]
-    away = np.linalg.norm(shares[among] - shares[chosen], axis=1)
-    apart = {name: _length(shares[i] - shares[chosen]) for name, i in points.items()}
+
+    def offsets(places: Ints | int) -> Floats:
+        served = ideal > 0.0
+        return np.asarray(gains[places][..., served] / ideal[served] - gains[chosen][served] / ideal[served])
+
+    away = np.linalg.norm(offsets(among), axis=1)
+    apart = {name: _length(offsets(_best(gains, among, key))) for name, key in RULES.items()}
     return {"pareto": float(away.min()), **apart}
 
 

@@ -112,6 +112,8 @@ class TalksModel(EventQueueModel):
         self.outcome, self.agreed = -1, -1
         self.open: Mask = np.ones(space.size, np.bool_)
         self.first_open = self.open
+        self.ruled_out: Mask | None = None  # as in `Turn`
+        self._red_lines: list[list[RedLine]] = [[], []]
         need, first = self.draw(draws.BREAKDOWN, number, 0)
         self.progress.speaker = int(first >= 0.5)
         self.table = assemble(self)
@@ -184,21 +186,19 @@ class TalksModel(EventQueueModel):
             breakdown=breakdown_chance(float(self.values["talks.breakdown_per_year"]), years),
             opening=self.progress.place == 0,
             last=left == 1,
-            ruled_out=self._ruled_out() if self.states_reasons else None,
+            ruled_out=self.ruled_out,
         )
 
     def red_lines_of(self, side: int) -> list[RedLine]:
         """Return the red lines that a side currently refuses to cross."""
-        delegation = self.table.principals[side]
-        return delegation.red_lines() if isinstance(delegation, HasRedLines) else []
+        return self._red_lines[side]
 
-    def _ruled_out(self) -> Mask:
-        """Return a mask of the packages that cross a red line which has been stated and has not lapsed."""
-        crossing = np.zeros(self.space.size, np.bool_)
+    def rule_out(self) -> None:
+        """Update the mask of the packages that cross a red line which has been stated and has not lapsed."""
+        self.ruled_out = np.zeros(self.space.size, np.bool_)
         for line in (*self.red_lines_of(RUSSIA), *self.red_lines_of(UKRAINE)):
             if line.name in self.progress.stated:
-                crossing |= self.space.has(line.when)
-        return crossing
+                self.ruled_out |= self.space.has(line.when)
 
     def turns_left(self) -> int:
         """Return the number of rounds remaining before the deadline, including the current one."""
@@ -238,10 +238,13 @@ class TalksModel(EventQueueModel):
             self.agenda.add(following, TalksClass.SESSION)
 
     def _consult(self) -> None:
-        """Update every party's gains, and collect the vetoes of the United States and Europe."""
+        """Update every party's gains and red lines, and collect the vetoes of the United States and Europe."""
         self.open = np.ones(self.space.size, np.bool_)
-        for delegation in self.table.principals:
+        for side, delegation in enumerate(self.table.principals):
             delegation.informed(self.front.donetsk)
+            self._red_lines[side] = delegation.red_lines() if isinstance(delegation, HasRedLines) else []
+        if self.states_reasons:
+            self.rule_out()
         asked_in_turn: tuple[tuple[int, Consulted], ...] = (
             (self.mediator_actor, self.table.mediator),
             (europe(), self.table.europe),
@@ -250,7 +253,7 @@ class TalksModel(EventQueueModel):
             asked.informed(self.front.donetsk)
             admitted = asked.admits()
             self.open = self.open & admitted
-            vetoes = int((~admitted).sum())
+            vetoes = self.space.size - int(np.count_nonzero(admitted))
             if vetoes != self.progress.vetoes.get(actor):  # log only changes
                 self.note(Event.CONSULTED, actor, x=float(vetoes), y=float(self.space.size))
             self.progress.vetoes[actor] = vetoes
@@ -277,7 +280,8 @@ def alternating(talks: TalksModel) -> None:
     answering = talks.table.principals[other]
     answering.hears(turn, package)
     accepts = answering.answers(turn, package)
-    objection = answering.objects(package) if talks.states_reasons and not accepts else -1
+    gives_reason = talks.states_reasons and talks.keep_log and not accepts  # only the log records it
+    objection = answering.objects(package) if gives_reason else -1
     talks.note(Event.ANSWER, other, x=code, y=float(accepts), z=float(objection))
     if accepts:
         talks.agreed = package
@@ -325,8 +329,9 @@ def _state_red_lines(talks: TalksModel, side: int, package: int) -> None:
     if not talks.states_reasons:
         return
     for line in talks.red_lines_of(side):
-        if talks.space.has(line.when)[package] and line.name not in talks.progress.stated:
+        if line.name not in talks.progress.stated and talks.space.has(line.when)[package]:
             talks.progress.stated.add(line.name)
+            talks.rule_out()
             talks.note(Event.RED_LINE_STATED, side, x=float(red_lines().index(line)))
 
 

@@ -78,7 +78,7 @@ class HasRedLines(Protocol):
     """The optional interface of a delegation that can state red lines."""
 
     def red_lines(self) -> list[RedLine]:
-        """Return the red lines that this side currently refuses to cross at any price."""
+        """Return the red lines that this side refuses to cross at any price in the current session."""
 
 
 class Consulted(Protocol):

@@ -28,15 +28,15 @@ SOLUTIONS = ("pareto", *RULES)
 
 def share(part: Bools, whole: Bools) -> float:
     """Return the fraction of the packages in mask `whole` that are also in mask `part`; NaN if `whole` is empty."""
-    size = int(whole.sum())
-    return int((part & whole).sum()) / size if size else math.nan
+    size = int(np.count_nonzero(whole))
+    return int(np.count_nonzero(part & whole)) / size if size else math.nan
 
 
 def room(gains: Floats, among: Bools) -> float:
     """Return the largest gain that Russia and Ukraine can both obtain; negative if no agreement is possible."""
     if not among.any():
         return math.nan
-    best = float(gains[among][:, PRINCIPALS].min(axis=1).max())
+    best = float(np.minimum(gains[:, RUSSIA], gains[:, UKRAINE])[among].max())
     return best if best > REFUSED / 2.0 else math.nan  # every package crosses a red line that is a refusal
 
 
@@ -161,7 +161,7 @@ def _bargain(meeting: Meeting, agreed: bool) -> dict[str, Outcome]:
         )
     gains = meeting.final[:, PRINCIPALS]
     places = np.flatnonzero(meeting.left)
-    found = distances(gains[places], int(np.searchsorted(places, meeting.agreed)))
+    found = distances(np.asfortranarray(gains.take(places, axis=0)), int(np.searchsorted(places, meeting.agreed)))
     return {
         "gain_russia": float(gains[meeting.agreed, 0]),
         "gain_ukraine": float(gains[meeting.agreed, 1]),
