@@ -1,18 +1,20 @@
 """A Mesa base model that is driven by an ordered event queue.
 
 Mesa keeps the agents and the clock, in hours. A separate queue keeps the events, because the order of simultaneous
-events is part of the model, whereas Mesa runs them first in, first out. One Mesa event triggers the next event time.
+events is part of the model, whereas Mesa runs them first in, first out. One Mesa event triggers the next event time,
+and the following ones too, as long as Mesa has nothing else to do before them.
 """
 
 from __future__ import annotations
 
+import math
 from abc import abstractmethod
 
 import mesa
 
 from environment.engine.agenda import Agenda, Entry
 from environment.log import Event, Row
-from environment.mesa_support.clock import cancel_default_steps
+from environment.mesa_support.clock import cancel_default_steps, next_event_time
 from environment.rules.draws import DAY, HOUR, uniforms
 from environment.support.plain_values import whole_number
 
@@ -41,6 +43,8 @@ class EventQueueModel(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
         self.log: list[Row] = []
         self.keep_log = keep_log
         self.now = 0
+        self.time: float
+        self._running_until = -math.inf  # hours
         if not heartbeat:
             cancel_default_steps(self)
 
@@ -81,20 +85,30 @@ class EventQueueModel(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
     def step(self) -> None:
         """Do nothing. The hourly step exists only so that a dashboard can sample the model."""
 
+    def run_until(self, end_time: float) -> None:
+        """Advance the simulation to a time in hours."""
+        self._running_until = end_time
+        try:
+            super().run_until(end_time)
+        finally:
+            self._running_until = -math.inf
+
     def _schedule_next(self) -> None:
         time = self.agenda.next_time()
         if time is not None:
             self.schedule_event(self._on_instant, at=time / HOUR)
 
     def _on_instant(self) -> None:
-        """Handle all events that are due at the next event time, in priority order."""
-        self.now = self.agenda.next_time() or 0
-        while not self.over and self.agenda.next_time() == self.now:
+        """Handle the events of the next event time in priority order, and later ones that precede all of Mesa's."""
+        while not self.over and (time := self.agenda.next_time()) is not None:
+            hour = time / HOUR
+            is_due = hour <= self.time or (hour <= self._running_until and hour < next_event_time(self))
+            if not is_due:
+                self._schedule_next()
+                return
+            self.now, self.time = time, hour
             self.happen(self.agenda.pop())
-        if self.over:
-            self.agenda.clear()
-        else:
-            self._schedule_next()
+        self.agenda.clear()
 
     @property
     def day(self) -> int:

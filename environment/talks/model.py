@@ -139,16 +139,16 @@ class TalksModel(EventQueueModel):
 
     def happen(self, entry: Entry) -> None:
         """Handle one event: a movement of the front, a session, a round, a breakdown or the deadline."""
-        kind = TalksClass(entry.kind)
-        if kind is TalksClass.FRONT:
+        kind = entry.kind
+        if kind == TalksClass.FRONT:
             self._advance_front()
             self.agenda.add(self.now + WEEK, TalksClass.FRONT)
-        elif kind is TalksClass.SESSION:
+        elif kind == TalksClass.SESSION:
             self._session()
-        elif kind is TalksClass.ROUND:
+        elif kind == TalksClass.ROUND:
             self.progress.place = entry.detail
             PROTOCOLS[str(self.values["talks.protocol"])](self)
-        elif kind is TalksClass.BREAKDOWN:
+        elif kind == TalksClass.BREAKDOWN:
             self.end(BREAKDOWN)
         else:
             late = DEADLINE if self.now >= self.deadline else HORIZON

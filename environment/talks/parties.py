@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Protocol, runtime_checkable
+from typing import NamedTuple, Protocol, runtime_checkable
 
 import numpy as np
 from numpy.typing import NDArray
@@ -19,8 +19,7 @@ def progress_at_next_turn(progress: float, turns_left: int) -> float:
     return progress + (1.0 - progress) / max(1, turns_left)
 
 
-@dataclass(frozen=True)
-class Turn:
+class Turn(NamedTuple):
     """The state of the negotiation that a delegation sees on its turn.
 
     Parameters
