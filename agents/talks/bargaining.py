@@ -9,7 +9,6 @@ from __future__ import annotations
 import math
 from collections.abc import Callable
 from dataclasses import dataclass
-from fractions import Fraction
 
 import numpy as np
 from numpy.typing import NDArray
@@ -249,13 +248,11 @@ def distances(gains: Floats, chosen: int) -> dict[str, float]:
     if chosen == NONE or not among.size:
         return dict.fromkeys(("pareto", *RULES), math.nan)
     ideal = gains[among].max(axis=0)
-
-    def offsets(places: Ints | int) -> Floats:
-        served = ideal > 0.0
-        return np.asarray(gains[places][..., served] / ideal[served] - gains[chosen][served] / ideal[served])
-
-    away = np.linalg.norm(offsets(among), axis=1)
-    apart = {name: _length(offsets(_best(gains, among, key))) for name, key in RULES.items()}
+    served = ideal > 0.0
+    offsets = gains[among][:, served] / ideal[served] - gains[chosen, served] / ideal[served]
+    away = np.linalg.norm(offsets, axis=1)
+    rows = np.arange(len(among))
+    apart = {name: _length(offsets[_best(gains[among], rows, key)]) for name, key in RULES.items()}
     return {"pareto": float(away.min()), **apart}
 
 
@@ -265,6 +262,7 @@ def _length(vector: Floats) -> float:
     Each square is added with a single rounding. Whether a linear algebra library does that depends on the processor.
     """
     sum_of_squares = 0.0
-    for entry in map(Fraction, vector.tolist()):
-        sum_of_squares = float(entry * entry + Fraction(sum_of_squares))
+    for entry in vector.tolist():
+        (a, b), (c, d) = entry.as_integer_ratio(), sum_of_squares.as_integer_ratio()
+        sum_of_squares = (a * a * d + c * b * b) / (b * b * d)  # (a/b)^2 + c/d, exact until the division
     return math.sqrt(sum_of_squares)

@@ -160,8 +160,10 @@ def _bargain(meeting: Meeting, agreed: bool) -> dict[str, Outcome]:
             ("gain_russia", "gain_ukraine", *(f"from_{name}" for name in SOLUTIONS)), math.nan
         )
     gains = meeting.final[:, PRINCIPALS]
-    places = np.flatnonzero(meeting.left)
-    found = distances(np.asfortranarray(gains.take(places, axis=0)), int(np.searchsorted(places, meeting.agreed)))
+    matters = meeting.left & zone(gains)
+    matters[meeting.agreed] = True  # pressure can bring about an agreement outside the zone
+    places = np.flatnonzero(matters)
+    found = distances(gains[places], int(np.searchsorted(places, meeting.agreed)))
     return {
         "gain_russia": float(gains[meeting.agreed, 0]),
         "gain_ukraine": float(gains[meeting.agreed, 1]),

@@ -54,6 +54,17 @@ class Fixed(Undelayed):
         return self.made[:, party]
 
 
+class Sloped(Undelayed):
+    """Preferences whose gains are straight lines in the disputed area."""
+
+    def __init__(self, start, slope):
+        super().__init__(len(start))
+        self.start, self.slope = start, slope
+
+    def gains_of(self, side, area):
+        return self.start[:, side] + self.slope[:, side] * area
+
+
 class Asked:
     """A scripted mediator or consulted party that records the calls that it receives."""
 

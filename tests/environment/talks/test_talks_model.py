@@ -18,7 +18,7 @@ from environment.talks.front import WEEK, Front
 from environment.talks.model import AGREED, BREAKDOWN, DEADLINE, EXHAUSTION, HORIZON, WALKOUT
 from environment.talks.packages import issues, package_words
 from environment.talks.packages import space as space_of
-from tests.support.talks_tables import Asked, Fixed, Undelayed, table_of, talks_keys
+from tests.support.talks_tables import Asked, Fixed, Sloped, table_of, talks_keys
 
 SIZE = 40
 X = np.arange(SIZE) / (SIZE - 1)
@@ -256,17 +256,6 @@ def test_the_mediator_finds_out_what_a_party_wants_and_accepts():
     assert after[accepts & untold].mean() > before[accepts & untold].mean() + 0.2
     assert after[~accepts & untold].mean() < before[~accepts & untold].mean() - 0.2
     assert ((before >= 0) & (before <= 1 + 1e-6)).all() and ((after >= 0) & (after <= 1 + 1e-6)).all()
-
-
-class Sloped(Undelayed):
-    """Preferences whose gains are straight lines in the disputed area."""
-
-    def __init__(self, start, slope):
-        super().__init__(len(start))
-        self.start, self.slope = start, slope
-
-    def gains_of(self, side, area):
-        return self.start[:, side] + self.slope[:, side] * area
 
 
 @pytest.mark.slow
