@@ -21,6 +21,7 @@ from benchmarks import (
     events,
     exercise,
     features,
+    negotiations,
     own_agents,
     pairing,
     peers,
@@ -108,6 +109,17 @@ def test_own_agents(capsys):
     assert_positive(
         last_line(capsys.readouterr().out), {"ratio_built_in", "ratio_russia", "ratio_partner_fixed"}
     )
+
+
+@pytest.mark.long
+def test_negotiations(capsys, monkeypatch):
+    monkeypatch.setattr(negotiations, "POSITIONS", ("flexible",))
+    negotiations.benchmark(negotiations.ROOT, runs=1, rounds=2)
+    found = last_line(capsys.readouterr().out)
+    for protocol, part in product(negotiations.PROTOCOLS, negotiations.PARTS):
+        figures = found[f"flexible_{protocol}_{part}"]
+        assert_positive(figures, {"ms_cpu", "other_ms_cpu", "speed_up"})
+        assert figures["same"]
 
 
 @pytest.mark.long
