@@ -5,9 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-import numpy as np
-
-from agents.talks.preferences import Preferences
 from analysis.answers.without_effect import scenario_notes
 from analysis.wording.notes import ADVICE, Note, Rank, basis
 from analysis.wording.phrases import capital
@@ -58,7 +55,7 @@ class NamedTalks(NamedTuple):
 
 def refused_lines(setting: Setting) -> list[RedLine]:
     """Return the red lines that Russia never crosses in some talks."""
-    preferences = Preferences(setting.space, setting.values, np.empty(0))
+    preferences = setting.preferences()
     return [line for line in red_lines() if line.party == PARTIES[RUSSIA] and preferences.refuses(line)]
 
 

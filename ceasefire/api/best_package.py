@@ -74,7 +74,7 @@ class Packages:
         self.setting, self._seed, self._runs = setting, seed, runs
         self._table = table
         self._peace = table[UKRAINE][: setting.space.size, PEACE]
-        self.likely_gains = _gains(Preferences(setting.space, setting.values, table))
+        self.likely_gains = _gains(setting.preferences(table))
         self._arms: dict[int, Arm] = {}
         self._levels: dict[tuple[int, str], Estimate] = {}
 

@@ -29,7 +29,7 @@ def drawn_preferences(
     A `table` of package values takes the place of the setting's own.
     """
     values = drawn(setting.values, setting.fixed, draws_of(seed, replication))
-    return Preferences(setting.space, values, worth_of(setting).table() if table is None else table)
+    return setting.preferences(worth_of(setting).table() if table is None else table).supposing(values)
 
 
 def calibrated_runs(scenario: Scenario, seed: int, runs: int) -> dict[str, Any]:

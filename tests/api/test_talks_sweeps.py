@@ -352,7 +352,7 @@ def test_one_meeting_is_suggested_only_for_questions_on_the_first_attempt(fields
 def test_the_check_of_the_precomputed_values_is_announced_when_it_takes_time(
     is_probed, progress, capsys, monkeypatch
 ):
-    monkeypatch.setattr(shipped, "is_probed", lambda: is_probed)
+    monkeypatch.setattr("experiments.versioning.probe.is_probed", lambda: is_probed)
     monkeypatch.setattr("experiments.versioning.outdated.probe_digest", str)
     with showing_progress(progress):
         shipped._why_unusable.__wrapped__()

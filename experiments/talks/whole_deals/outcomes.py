@@ -74,4 +74,4 @@ def possible(estimates: Floats, times: Times, term: float) -> Floats:
     outcomes[:, SHIFTED] = np.minimum(outcomes[:, SHIFTED], outcomes[:, RETURN])
     most_guarded = np.minimum(outcomes[:, PEACE], -math.expm1(-times.discount * term))
     outcomes[:, GUARDED] = np.minimum(outcomes[:, GUARDED], most_guarded)
-    return outcomes
+    return np.asarray(outcomes)

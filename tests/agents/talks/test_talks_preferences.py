@@ -18,6 +18,7 @@ from environment.talks.packages import PARTIES, Space, code_of, issues, options_
 from environment.talks.packages import space as space_of
 from environment.talks.parameters import is_drawn, schema
 from environment.talks.parameters import values as shipped
+from experiments.talks.earlier.preferences import EarlierPreferences
 from tests.support.talks_tables import GIVES_WAY
 
 type Words = dict[str, str]
@@ -52,7 +53,8 @@ def worth_of(size: int, **features: float) -> np.ndarray:
 
 
 def gains(settings, worth, km2=KM2, shift=0.0):
-    return Preferences(space_with(PACKAGES), values(settings), worth, shift).gains(km2)
+    kind = Preferences if values(settings)["talks.consistent_expectations"] else EarlierPreferences
+    return kind(space_with(PACKAGES), values(settings), worth, shift).gains(km2)
 
 
 def by_hand(party, words, features, v, before):

@@ -8,7 +8,6 @@ import pandas as pd
 import pytest
 from matplotlib.figure import Figure
 
-from agents.talks.preferences import Preferences
 from analysis.estimation.talks_quantities import LISTED_QUANTITIES, talks_quantity
 from analysis.formats.answer_table import answer_table
 from analysis.results.several_quantities import answer_about
@@ -275,7 +274,7 @@ def test_an_answer_says_that_russia_bargains_exactly_if_the_model_waives_a_red_l
             options = [option.name for option in issue_of(name).options]
             settings[f"table.{name}"] = "|".join(draw.sample(options, draw.randint(1, 2)))
         setting = resolve_talks(settings=settings)
-        preferences = Preferences(setting.space, setting.values, np.empty(0))
+        preferences = setting.preferences()
         is_waived = not all(preferences.refuses(line) for line in red_lines() if line.party == "Russia")
         experiment = experiment_of([ZONE] * 30, [ZONE] * 60, **settings)
         paragraph = answer_about(experiment, "agreed", "").answer().paragraph
