@@ -1,7 +1,7 @@
 """Check the cost and the stated error of valuing whole deals (``talks.whole_deals=1``).
 
 ``time CHECKOUT`` runs the README's example of talks here with whole deals, and in another checkout with its defaults.
-Both start with the compiled model, but with no cached runs. It prints their processor times, including all workers.
+Both start with the compiled model, but with no cached runs. They take turns, and the times include all workers.
 
 ``seeds`` values the packages under several values of ``worth.seed``, none of which has the precomputed correction. The
 talks always have the same seed, a firm Russia and no troops. It compares the spread of the plan's gain over Ukraine
@@ -27,6 +27,8 @@ from experiments.talks import engine
 from experiments.talks.revaluation import BATCH
 from experiments.talks.setting import resolve_talks
 
+FIRST_USE = "import ceasefire; ceasefire.talks(days=30)"
+"""Compiles the model and checks the precomputed values, which is done once for each installation."""
 EXAMPLE = """
 import ceasefire
 
@@ -38,16 +40,24 @@ with open("printed.txt", "w", encoding="utf-8") as file:
 """
 
 
-def cost(against: Path, runs: int = 400, settings: dict[str, Any] | None = None) -> Figures:
-    """Print the example's answers, and return its processor seconds in both checkouts with their ratio."""
+def _seconds(checkout: Path, settings: dict[str, Any], runs: int) -> float:
+    """Print the example's answer in a checkout, and return its processor seconds."""
+    with tempfile.TemporaryDirectory() as folder:
+        measured(["-c", FIRST_USE], Path(folder), checkout)
+        used = measured(["-c", EXAMPLE.format(settings=settings, runs=runs)], Path(folder), checkout)
+        print(Path(folder, "printed.txt").read_text("utf-8"), flush=True)
+    return used.seconds
+
+
+def cost(against: Path, rounds: int = 3, runs: int = 400, settings: dict[str, Any] | None = None) -> Figures:
+    """Print and return the example's median processor seconds in both checkouts, and the median of their ratios."""
     say_machine()
-    seconds = {}
-    for name, checkout, own in (("now", ROOT, {WHOLE_DEALS: 1}), ("before", against.resolve(), {})):
-        with tempfile.TemporaryDirectory() as folder:
-            code = EXAMPLE.format(settings=own | (settings or {}), runs=runs)
-            seconds[name] = measured(["-c", code], Path(folder), checkout).seconds
-            print(Path(folder, "printed.txt").read_text("utf-8"), flush=True)
-    return finish(seconds | {"ratio": seconds["now"] / seconds["before"]})
+    settings = settings or {}
+    cases = ((ROOT, settings | {WHOLE_DEALS: 1}), (against.resolve(), settings))
+    seconds = np.array([[_seconds(*case, runs) for case in cases] for _ in range(rounds)])
+    now, before = np.median(seconds, axis=0)
+    ratios = seconds[:, 0] / seconds[:, 1]
+    return finish({"now": now, "before": before, "ratio": np.median(ratios), "ratios": ratios.tolist()})
 
 
 def _talks(guarantee: str, settings: dict[str, Any], runs: int) -> dict[str, Any]:

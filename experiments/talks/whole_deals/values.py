@@ -12,7 +12,7 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Iterator
 from dataclasses import replace
-from functools import cache, cached_property
+from functools import cache, cached_property, lru_cache
 from typing import NamedTuple
 
 import numpy as np
@@ -33,12 +33,14 @@ from experiments.talks.whole_deals.regression import RUNS_A_TERM, Sample, fitted
 from experiments.talks.whole_deals.run_lists import RunList, StoredRuns
 from experiments.talks.worth import Job, PackageValues, Times
 
-MAIN, UNSIGNED, OTHER_TRUST = 8, 4, 2
+MAIN, UNSIGNED, OTHER_TRUST = 4, 4, 2
 """The numbers of runs, as multiples of ``worth.runs``. Other troops or another term have ``worth.runs`` itself."""
 USUAL_TERM = "15"
 CONTROL = "control"
 """The name under which the plan's long list is precomputed. It has the default settings and seed."""
 BAD_FAITH = "truce.unmeant"
+SCENARIOS_KEPT = 1000
+"""Enough for all different deals of one list. At fixed parameters none is kept, as each would take a megabyte."""
 
 
 class Variant(NamedTuple):
@@ -96,6 +98,9 @@ class WholeDeals(PackageValues):
         self._stored, self._threads = stored, threads
         self._count = int(setting.values["worth.runs"])
         self._lists: dict[Variant, RunList] = {}
+        self._deal_scenario = lru_cache(SCENARIOS_KEPT if setting.is_calibrated else 0)(
+            self._with_shared_tables
+        )
 
     def of_setting(self, setting: Setting) -> WholeDeals:
         """Return the package values of other talks, found in the same way."""
@@ -141,12 +146,14 @@ class WholeDeals(PackageValues):
             return code_of(deals.under(variant.options, options))
 
         def scenario_of(run: int) -> Scenario:
-            code = code_with(deals.deal(run))
-            return with_shared_tables(self.setting, code, self.scenario(code, variant.trust), variant.trust)
+            return self._deal_scenario(code_with(deals.deal(run)), variant.trust)
 
         single_terms = [{}, *({issue: option} for issue, option in deals.terms())]
         examples = [self.scenario(code_with(options), variant.trust) for options in single_terms]
         return RunList(self.setting, count, scenario_of, examples, self._stored)
+
+    def _with_shared_tables(self, code: int, trust: float) -> Scenario:
+        return with_shared_tables(self.setting, code, self.scenario(code, trust), trust)
 
     def _packages(self, trust: float) -> dict[Variant, deals.Bools]:
         """Return the mask of the packages that each variant values. Without partners, trust changes nothing."""

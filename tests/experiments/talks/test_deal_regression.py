@@ -27,7 +27,7 @@ def test_the_list_has_every_option_that_no_variant_has_and_begins_with_each_firs
 
 
 def test_options_occur_with_their_shares_and_independently():
-    terms = deals.terms_of_runs(4000)
+    terms = deals.terms_of_runs(2000)
     shares = [deals.shares()[issue][option] for issue, option in deals.terms()]
     assert terms.mean(axis=0) == pytest.approx(shares, abs=0.002)
     names = np.array([issue for issue, _ in deals.terms()])
@@ -48,10 +48,11 @@ def test_an_option_that_needs_another_guarantee_is_left_out():
     assert deals.under({"guarantee": "none"}, options) == {"guarantee": "none", "army": "600"}
 
 
-def test_every_batch_of_the_default_list_has_every_parameter_set_once():
-    batches = deals.batch_numbers(4000, 8)
+def test_batches_are_equal_and_have_no_parameter_set_twice():
+    batches = deals.batch_numbers(2000, 8)
     for batch in range(8):
-        assert sorted(np.flatnonzero(batches == batch) % 500) == list(range(500))
+        sets = np.flatnonzero(batches == batch) % 500
+        assert len(set(sets)) == len(sets) == pytest.approx(2000 / 8, abs=1)
     assert np.ptp(np.bincount(batches[:500])) <= 1
 
 

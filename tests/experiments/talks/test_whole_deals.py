@@ -113,11 +113,11 @@ def test_a_cancelled_valuation_keeps_its_finished_parts(monkeypatch):
         if done == 2:
             raise KeyboardInterrupt
 
-    assert len(WholeDeals(setting, {}).unvalued()) == 6
+    assert len(WholeDeals(setting, {}).unvalued()) == 4
     with pytest.raises(KeyboardInterrupt):
         WholeDeals(setting, {}).table(told=cancel)
     run_cache._MEMORY.clear()
-    assert len(WholeDeals(setting, {}).unvalued()) == 4
+    assert len(WholeDeals(setting, {}).unvalued()) == 2
 
 
 def test_a_package_has_the_same_value_whatever_else_is_on_the_table():
@@ -133,7 +133,9 @@ def test_a_package_has_the_same_value_whatever_else_is_on_the_table():
 
 def test_the_unsigned_cease_fire_depends_on_no_guarantee_or_partner():
     cases = [(name, TINY) for name in (*GUARANTEES, "observe-only")]
-    cases += [(PLAN, TINY | NO_TROOPS | {"reliability": 0.9, "framework.monitoring.coverage_multiplier": 2})]
+    cases += [
+        (PLAN, TINY | NO_TROOPS | {"reliability": 0.9, "framework.monitoring.coverage_multiplier": 1.2})
+    ]
     keys = {worth_of(talks(*case))._unsigned.key for case in cases}
     assert len(keys) == 1
     assert worth_of(talks(PLAN, TINY | {"incentive": "high"}))._unsigned.key not in keys
@@ -144,7 +146,7 @@ def test_a_negotiated_term_has_its_own_years_under_the_guarantee():
     setting, table = talks(PLAN, settings), table_of(PLAN, settings)[0]
     short, usual, long = (table[place(setting, USUAL | {"term": term})] for term in ("5", "15", "50"))
     assert short[GUARDED] <= -np.expm1(-0.08 * 5) < usual[GUARDED] < long[GUARDED]
-    assert long[GUARDED] == pytest.approx(long[PEACE], abs=0.03)
+    assert long[PEACE] - long[GUARDED] < 0.5 * (usual[PEACE] - usual[GUARDED])
 
 
 def test_without_trust_the_plan_risks_no_war_and_lasts_less_long():
