@@ -24,21 +24,22 @@ from experiments.settings.scenario import listed_frameworks
 from experiments.talks.setting import resolve_talks
 from experiments.talks.whole_deals import deals
 from experiments.talks.whole_deals.run_lists import RunList, StoredRuns
-from experiments.talks.whole_deals.values import CONTROL, Variant, WholeDeals
+from experiments.talks.whole_deals.values import WholeDeals
 from experiments.talks.worth import VALUING
 from experiments.versioning.outdated import REASONS, Key, current_key
 from experiments.versioning.probe import announce_probe
 
 FILE = Path(__file__).with_name("runs.npz")
+CONTROLS = (PLAN, "snapback", "collective-defence", "ukraine-acts")
+"""The guarantees whose main runs are precomputed as long lists. A guarantee that is much like one gains most."""
 CONTROL_RUNS = 16_000
-"""The length of the plan's long list."""
 NOT_IN_KEY = ("estimator",)
 """The file holds runs, which no estimator has touched."""
 
 
 def stored_runs(model_version: int | None = None) -> StoredRuns:
     """Return the precomputed runs by `RunList.key`; none if they are outdated or an earlier version is selected."""
-    return {} if model_version or _why_unusable() else _read()[1]
+    return StoredRuns() if model_version or _why_unusable() else _read()[1]
 
 
 def why_outdated() -> str:
@@ -57,7 +58,7 @@ def renew(workers: int | None = None) -> None:
             shown.update(job.runs)
     longest = {each.key: each for each in sorted(run_lists, key=lambda each: each.count)}
     arrays: dict[str, Any] = {key: each.runs(threads).astype(np.float32) for key, each in longest.items()}
-    arrays |= {"key": json.dumps(_key()._asdict()), CONTROL: run_lists[0].key}
+    arrays["key"] = json.dumps(_key()._asdict())
     with replacing(FILE) as file:
         np.savez_compressed(file, **arrays)
     _read.cache_clear()
@@ -65,13 +66,13 @@ def renew(workers: int | None = None) -> None:
 
 
 def _run_lists() -> list[RunList]:
-    """Return the plan's long list, followed by the lists that the first talks under each built-in guarantee need."""
+    """Return the controls, and the lists that the first talks under each built-in guarantee need."""
     values = {
         name: WholeDeals(resolve_talks(name, settings={WHOLE_DEALS: 1}), stored_runs())
         for name in listed_frameworks()
     }
-    control = values[PLAN].run_list(Variant(PLAN), CONTROL_RUNS)
-    return [control, *(run_list for each in values.values() for run_list in each.run_lists())]
+    controls = [values[name].run_list(values[name].variants()[0], CONTROL_RUNS) for name in CONTROLS]
+    return [*controls, *(run_list for each in values.values() for run_list in each.run_lists())]
 
 
 def _key() -> Key:
@@ -86,9 +87,9 @@ def _read() -> tuple[Any, StoredRuns]:
         with FILE.open("rb") as opened, np.load(opened, allow_pickle=False) as file:
             arrays = dict(file)
         key = json.loads(str(arrays.pop("key")))
-        return key, arrays | {CONTROL: arrays[str(arrays[CONTROL])]}
+        return key, StoredRuns(arrays, [runs for runs in arrays.values() if runs.shape[1] == CONTROL_RUNS])
     except (OSError, EOFError, KeyError, ValueError, RuntimeError, zipfile.BadZipFile, zlib.error):
-        return None, {}
+        return None, StoredRuns()
 
 
 @cache

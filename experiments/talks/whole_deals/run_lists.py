@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import cached_property, partial
+from typing import NamedTuple
 
 import numpy as np
 
@@ -16,13 +17,17 @@ from experiments.talks.worth import Job
 from experiments.uncertainty.parameter_sets import fixed_keys
 from experiments.versioning.model_record import departures, digest_of
 
-type StoredRuns = Mapping[str, Floats]
-"""Precomputed runs, by `RunList.key`."""
-
 PART = 250
 """The number of runs that are cached together. An interrupted valuation loses at most one such part."""
 CEASEFIRE_SECONDS = 0.025
 """The processor time of one whole cease-fire under the plan, on a 2 GHz core."""
+
+
+class StoredRuns(NamedTuple):
+    """Precomputed runs `by_key` (`RunList.key`), and the long lists among them, which have the default seed."""
+
+    by_key: Mapping[str, Floats] = {}
+    controls: Sequence[Floats] = ()
 
 
 class RunList:
@@ -55,7 +60,7 @@ class RunList:
         self._scenario_of, self._example = scenario_of, examples[0]
         self.key = digest_of([self._seed, deals.described(), [self._described(each) for each in examples]])
         """A digest of the endless list, which is the same on every machine and unique within a model version."""
-        self._stored = stored.get(self.key, np.empty((len(run_cache.COLUMNS), 0)))[:, :count]
+        self._stored = stored.by_key.get(self.key, np.empty((len(run_cache.COLUMNS), 0)))[:, :count]
 
     def _described(self, scenario: Scenario) -> list[object]:
         scenario = in_shared_form(scenario)

@@ -4,7 +4,8 @@ A guarantee's *main* runs have no troops, the usual term and a trust of 1. Any o
 first of them with the same random numbers, and add the estimated difference. No package's value therefore depends on
 which other packages are on the table.
 
-The plan's precomputed list is longer. It reveals the noise in the main runs that all guarantees share.
+A few built-in guarantees have much longer precomputed lists, the *controls*. The one that is most like a guarantee
+reveals the noise that their first runs share.
 """
 
 from __future__ import annotations
@@ -36,8 +37,6 @@ from experiments.talks.worth import Job, PackageValues, Times
 MAIN, UNSIGNED, OTHER_TRUST = 4, 4, 2
 """The numbers of runs, as multiples of ``worth.runs``. Other troops or another term have ``worth.runs`` itself."""
 USUAL_TERM = "15"
-CONTROL = "control"
-"""The name under which the plan's long list is precomputed. It has the default settings and seed."""
 BAD_FAITH = "truce.unmeant"
 SCENARIOS_KEPT = 1000
 """Enough for all different deals of one list. At fixed parameters none is kept, as each would take a megabyte."""
@@ -90,7 +89,7 @@ class WholeDeals(PackageValues):
     setting
         Parameters of the talks and of the cease-fires.
     stored
-        The precomputed runs. Without those of the `CONTROL`, no noise is removed.
+        The precomputed runs. Without controls, no noise is removed.
     """
 
     def __init__(self, setting: Setting, stored: StoredRuns, threads: int = 1) -> None:
@@ -122,6 +121,10 @@ class WholeDeals(PackageValues):
 
     def _jobs(self, trust: float) -> dict[str, Job]:
         return {name: job for each in self.run_lists(trust) for name, job in each.jobs(self._threads).items()}
+
+    def variants(self) -> list[Variant]:
+        """Return the variants that the packages have at a trust of 1, in the order of their options."""
+        return list(self._at_full_trust)
 
     def run_lists(self, trust: float = 1.0) -> Iterator[RunList]:
         """Yield the lists of cease-fires on which the values at a level of trust rest. Some may occur twice."""
@@ -223,26 +226,32 @@ class WholeDeals(PackageValues):
         runs = self.run_list(variant).runs(self._threads)
         own, count = self._sample(runs, times, variant.years, batch), runs.shape[1]
         by_term = variant.changes_effects and count >= RUNS_A_TERM * len(deals.terms())
+        effects = fitted(own, by_term)
         if simpler := variant.simpler:
             first_runs = self.run_list(simpler).runs(self._threads)[:, :count]
             paired = self._sample(first_runs, times, simpler.years, batch)
-            change = effects_of(simpler) - fitted(paired, by_term)
-        else:
-            change = self._correction(own, count, by_term, times, batch)
-        return np.asarray((fitted(own, by_term) + change) * own.outcomes.any(axis=0))
+            effects += effects_of(simpler) - fitted(paired, by_term)
+        elif (control := self._control(runs)) is not None:
+            whole = replace(times, years=float(WITH_WHOLE_DEALS["worth.years"]))
+            every, paired = (
+                self._sample(x, whole, variant.years, batch) for x in (control, control[:, :count])
+            )
+            effects += shared_noise(own, paired, by_term) * (fitted(every) - fitted(paired, by_term))
+        return np.asarray(effects * own.outcomes.any(axis=0))
 
-    def _correction(self, own: Sample, count: int, by_term: bool, times: Times, batch: int | None) -> Floats:
-        """Return what removes the shared noise from the effects of the main runs. Its expectation is 0.
+    def _control(self, runs: Floats) -> Floats | None:
+        """Return the longer precomputed list whose first runs are most like some main runs, if any has their seed."""
+        count = runs.shape[1]
+        if self.setting.values["worth.seed"] != schema()["worth.seed"].value:
+            return None
 
-        It is the error of the same runs under the plan, as far as their noise is also in these.
-        """
-        control = self._stored.get(CONTROL)
-        has_same_seed = self.setting.values["worth.seed"] == schema()["worth.seed"].value
-        if control is None or not has_same_seed or count >= control.shape[1]:
-            return np.zeros(len(FEATURES))
-        times, term = replace(times, years=float(WITH_WHOLE_DEALS["worth.years"])), Variant(PLAN).years
-        every, paired = (self._sample(runs, times, term, batch) for runs in (control, control[:, :count]))
-        return shared_noise(own, paired, by_term) * (fitted(every) - fitted(paired, by_term))
+        def distance(control: Floats) -> tuple[float, float]:
+            """Return how much the durations differ and then, to decide a tie, all columns."""
+            first = control[:, :count]
+            return np.abs(np.minimum(first[0], self.years) - runs[0]).sum(), np.abs(first - runs).sum()
+
+        longer = (control for control in self._stored.controls if control.shape[1] > count)
+        return min(longer, key=distance, default=None)
 
     def _sample(self, runs: Floats, times: Times, term: float, batch: int | None) -> Sample:
         """Return the terms and outcomes of the first runs of a list, without those of a batch."""

@@ -14,7 +14,8 @@ from experiments.talks.engine import worth_of
 from experiments.talks.setting import resolve_talks
 from experiments.talks.terms import ceasefire as agreed_ceasefire
 from experiments.talks.whole_deals import deals, precomputed, run_lists
-from experiments.talks.whole_deals.values import CONTROL, Variant, WholeDeals
+from experiments.talks.whole_deals.run_lists import StoredRuns
+from experiments.talks.whole_deals.values import Variant, WholeDeals
 from tests.support.whole_deals import (
     ALONE,
     FLEXIBLE,
@@ -65,7 +66,7 @@ def test_the_precomputed_runs_are_current_and_serve_every_built_in_guarantee():
 @pytest.mark.parametrize("guarantee", [ALONE, "collective-defence"])
 def test_precomputed_runs_are_those_that_are_simulated_now(guarantee):
     setting = talks(guarantee, TINY)
-    stored, fresh = worth_of(setting), WholeDeals(setting, {}, threads=2)
+    stored, fresh = worth_of(setting), WholeDeals(setting, StoredRuns(), threads=2)
     assert (stored.origin, fresh.origin) == ("precomputed", "simulated")
     for one, other in zip(stored.run_lists(), fresh.run_lists(), strict=True):
         assert one.runs(1) == pytest.approx(other.runs(2), rel=1e-5)
@@ -77,7 +78,7 @@ def test_a_damaged_file_is_outdated_and_gives_no_runs(monkeypatch, tmp_path):
     monkeypatch.setattr(precomputed, "FILE", damaged)
     for name in ("_read", "_why_unusable"):
         monkeypatch.setattr(precomputed, name, getattr(precomputed, name).__wrapped__)
-    assert precomputed.stored_runs() == {}
+    assert precomputed.stored_runs() == StoredRuns()
     assert precomputed._why_unusable() == "it has no key"
 
 
@@ -95,7 +96,7 @@ def test_a_setting_of_the_troops_needs_only_the_runs_with_troops():
 @pytest.mark.usefixtures("empty_cache")
 @pytest.mark.parametrize("calibrated", [0, 1])
 def test_each_run_is_that_of_simulating_its_deal_alone(calibrated):
-    worth = WholeDeals(talks(PLAN, SHORT | {"talks.parameter_sets": calibrated}), {})
+    worth = WholeDeals(talks(PLAN, SHORT | {"talks.parameter_sets": calibrated}), StoredRuns())
     for variant in (Variant(PLAN, deployment="forward"), Variant(PLAN, deployment="forward", trust=0.5)):
         found = worth.run_list(variant, 6).runs(1)
         for run in range(6):
@@ -113,11 +114,11 @@ def test_a_cancelled_valuation_keeps_its_finished_parts(monkeypatch):
         if done == 2:
             raise KeyboardInterrupt
 
-    assert len(WholeDeals(setting, {}).unvalued()) == 4
+    assert len(WholeDeals(setting, StoredRuns()).unvalued()) == 4
     with pytest.raises(KeyboardInterrupt):
-        WholeDeals(setting, {}).table(told=cancel)
+        WholeDeals(setting, StoredRuns()).table(told=cancel)
     run_cache._MEMORY.clear()
-    assert len(WholeDeals(setting, {}).unvalued()) == 2
+    assert len(WholeDeals(setting, StoredRuns()).unvalued()) == 2
 
 
 def test_a_package_has_the_same_value_whatever_else_is_on_the_table():
@@ -173,15 +174,16 @@ def peace_errors(worth):
 
 def test_the_correction_removes_noise_and_the_jackknife_covers_the_unsigned_cease_fire():
     setting, stored = talks(PLAN, NO_TROOPS), precomputed.stored_runs()
-    rough = WholeDeals(setting, {key: runs for key, runs in stored.items() if key != CONTROL})
+    rough = WholeDeals(setting, StoredRuns(stored.by_key))
     corrected, uncorrected = peace_errors(worth_of(setting)), peace_errors(rough)
     assert corrected[:-1].mean() < 0.7 * uncorrected[:-1].mean()
     assert 0.002 < corrected[-1] == uncorrected[-1] < 0.015
 
 
-def test_the_plan_has_the_values_of_its_long_list_at_any_smaller_size():
-    fewer = table_of(PLAN, NO_TROOPS | {"worth.runs": 100})
-    assert fewer[:, :-1] == pytest.approx(table_of(PLAN, NO_TROOPS)[:, :-1], abs=1e-9)
+@pytest.mark.parametrize("guarantee", precomputed.CONTROLS)
+def test_a_control_has_the_values_of_its_long_list_at_any_smaller_size(guarantee):
+    fewer = table_of(guarantee, NO_TROOPS | {"worth.runs": 100})
+    assert fewer[:, :-1] == pytest.approx(table_of(guarantee, NO_TROOPS)[:, :-1], abs=1e-9)
 
 
 def test_a_study_includes_the_error_of_the_values_and_reopens(tmp_path):
