@@ -103,6 +103,17 @@ def test_exercise(capsys):
     assert_positive(last_line(capsys.readouterr().out), {"deal_exists", "treaties", "undominated_treaties"})
 
 
+@on_linux
+@pytest.mark.long
+def test_whole_deals(capsys):
+    from benchmarks import whole_deals
+
+    whole_deals.spread(seeds=2, runs=24, worth_runs=4)
+    assert_positive(last_line(capsys.readouterr().out), {"error", "error_of_values"})
+    whole_deals.cost(whole_deals.ROOT, rounds=1, runs=4, settings={"worth.runs": 2})
+    assert_positive(last_line(capsys.readouterr().out), {"now", "before", "ratio"})
+
+
 @pytest.mark.long
 def test_own_agents(capsys):
     own_agents.benchmark(runs=2, rounds=1, days=DAYS)

@@ -33,7 +33,12 @@ SPECIAL = {
     "table.line": ["current", "zone"],
 }
 """The values of the settings that take names."""
-NEEDED = {"talks.{side}": {"talks.protocol": "alternating"}, "red_line": {"talks.red_lines": "cost"}}
+NEEDED = {
+    "talks.{side}": {"talks.protocol": "alternating"},
+    "red_line": {"talks.red_lines": "cost"},
+    "talks.good_faith": {"talks.whole_deals": 1},
+    "forecast.final_share": {"talks.whole_deals": 1},
+}
 """The settings without which some others are refused or unused."""
 
 
