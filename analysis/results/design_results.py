@@ -128,7 +128,8 @@ class DesignResult(Results):
 
     def _talks_advice(self, again: str) -> list[Note]:
         """Return the command that takes the choice to the talks; none if they do not accept its settings."""
-        from experiments.talks.setting import refuse_package_settings, settings_of
+        from experiments.talks.setting import refuse_package_settings
+        from experiments.talks.study_cases import settings_of
 
         assert self._found.choice is not None
         try:

@@ -194,7 +194,9 @@ class ResultsFolder(OpenedFiles):
             If a file of runs does not match its checksum.
         """
         columns = (
-            None if self.study.kind == "talks" else run_columns(self.study, "scenario", "error", "command")
+            None
+            if self.study.declaration.reads_all_columns
+            else run_columns(self.study, "scenario", "error", "command")
         )
         shards = {Path(name).stem for name in self.shards_of(point)}
         return self.load(columns, shards, categories=True)
@@ -235,7 +237,7 @@ class ResultsFolder(OpenedFiles):
         return self._read_baselines()
 
     def _read_baselines(self, *more: str) -> pd.DataFrame:
-        if self.study.kind == "talks":
+        if self.study.declaration.reads_all_columns:
             return self.load(within=BASELINES)
         varied = {*self.study.varied()}  # hundreds in a sampled study, and not needed here
         return self.load(

@@ -17,7 +17,6 @@ from experiments.designs import study_model
 from experiments.designs.study import load_study, parse_study
 from experiments.designs.study_checks import check_lengths, check_names
 from experiments.designs.study_files import files_of, with_files
-from experiments.settings.plain_names import horizon_of
 from experiments.settings.scenario import listed_frameworks
 
 DESIGN_KEYS = {"parameters", "points", "frameworks", "named", "together", "sample"}
@@ -192,7 +191,7 @@ def replaced_fields(study: study_model.Study, changes: Mapping[str, Any]) -> dic
         if study.baseline:  # like the quantity, it suits any design
             fields["answer"] = {"baseline": study.baseline}
     if "days" in changes and "settings" not in changes:
-        fields["settings"].pop(horizon_of(study.kind), None)
+        fields["settings"].pop(study.declaration.horizon, None)
     if "runs" in changes:
         fields.pop("precision", None)
         fields.pop("incentive_runs", None)

@@ -21,13 +21,14 @@ from environment.frameworks.names import PLAN
 from environment.support.formatting import counted
 from environment.support.plain_values import plain_arguments, whole_number
 from environment.talks.packages import refuse_added
+from experiments.designs.kinds import TALKS
 from experiments.running.activity import Activity, listening, working_on
 from experiments.running.progress import announce, bar, showing_progress
 from experiments.running.warmup import warm
 from experiments.settings.combining import refuse_two_names
 from experiments.settings.keys import TALKS_DAYS
 from experiments.settings.own_classes import load_classes, with_negotiators
-from experiments.talks.engine import ENGINES, course, prepare, worth_of
+from experiments.talks.engine import course, prepare, worth_of
 from experiments.talks.outcomes import OUTCOMES
 from experiments.talks.setting import WITHOUT_GUARANTEE, Setting, refuse_package_settings, resolve_talks
 from experiments.talks.worth import VALUING, Job, ProgressCallback
@@ -148,7 +149,7 @@ class TalksSweep:
         if execution.recheck:
             raise BadInput("--recheck", "given", "a study of cease-fires")
         self._execution = execution
-        self._engine = ENGINES[_checked_engine(execution.engine)]
+        self._engine = TALKS.engines[_checked_engine(execution.engine)]
         study = _checked_study(study)
         self._threads = checked_workers(execution.workers, execution.cluster)
         self._folder = results_folder(execution.out, study, execution.resume)
@@ -201,8 +202,10 @@ class TalksSweep:
 
 
 def _checked_engine(engine: str | None) -> str:
-    if engine is not None and engine not in [*ENGINES]:
-        raise BadInput("engine", engine, " or ".join(ENGINES), nearest=nearest(str(engine), ENGINES))
+    if engine is not None and engine not in [*TALKS.engines]:
+        raise BadInput(
+            "engine", engine, " or ".join(TALKS.engines), nearest=nearest(str(engine), TALKS.engines)
+        )
     return engine or "compiled"
 
 

@@ -204,7 +204,7 @@ def _vary_again(study: Study) -> str:
         words += ["--scenario", study.scenario]
     if study.days:
         words += ["--days", repr(study.days).removesuffix(".0")]
-    if study.fixed_parameters and study.kind != "talks":  # every study of talks has this field set
+    if study.fixed_parameters and study.declaration.draws_parameter_sets:
         words.append("--fixed-parameters")
     return shell_join([*words, *as_options("--set", with_plain_incentive(study.settings))])
 

@@ -17,10 +17,10 @@ from environment.talks.parameters import is_drawn
 from environment.talks.parameters import schema as talks_schema
 from experiments.designs.design import build_design
 from experiments.designs.study import DEFAULT_SEED, Study
-from experiments.settings.scenario import Scenario, resolve, without_response
+from experiments.settings.scenario import Scenario
 from experiments.talks.earlier.added_effects import AddedEffects
 from experiments.talks.run_cache import simulated
-from experiments.talks.setting import Setting, resolve_talks
+from experiments.talks.setting import Setting
 from experiments.uncertainty.parameter_sets import fixed_keys, ordered_draws
 from experiments.versioning import identity
 from experiments.versioning.model_record import departures, digest_of
@@ -124,7 +124,7 @@ def describe_study(study: Study) -> list[Any]:
 
     A sample is described by its ranges, because resolving thousands of sampled points would take a minute.
     """
-    resolvers: Any = (resolve_talks,) if study.kind == "talks" else (resolve, without_response)
-    grid = build_design(study.model_copy(update={"sample": None}), *resolvers)
+    kind = study.declaration
+    grid = build_design(study.model_copy(update={"sample": None}), kind.resolver(), kind.without_response)
     fields = study.model_dump(mode="json", exclude={*WORDING, "runs", "seed"}, exclude_defaults=True)
     return [fields, [[group.arm, describe(group.scenario)] for group in grid.groups], study.grid()]

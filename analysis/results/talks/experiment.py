@@ -38,7 +38,8 @@ from experiments.settings.scenario import framework_caveats
 from experiments.settings.table import CLAUSE
 from experiments.talks.guarantee import MODIFIED
 from experiments.talks.revaluation import BATCH
-from experiments.talks.setting import WITHOUT_GUARANTEE, guarantees_of, settings_of, waives_red_line
+from experiments.talks.setting import WITHOUT_GUARANTEE, waives_red_line
+from experiments.talks.study_cases import guarantees_of, settings_of
 from experiments.versioning.earlier_versions import version_defaults
 from experiments.versioning.identity import SEMANTICS
 

@@ -22,7 +22,7 @@ from environment.support.platforms import shell_join
 from experiments.designs.study import Study
 from experiments.settings.scenario import load_framework
 from experiments.storage.old_formats import origin_of
-from experiments.talks.setting import guarantees_of
+from experiments.talks.study_cases import guarantees_of
 
 TEXTS = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 MOST_VALUES = 12

@@ -28,7 +28,8 @@ from experiments.settings.scenario import resolve
 from experiments.talks.earlier.added_effects import AddedEffects
 from experiments.talks.engine import course, worth_of
 from experiments.talks.outcomes import admitted
-from experiments.talks.setting import guarantees_of, resolve_talks
+from experiments.talks.setting import resolve_talks
+from experiments.talks.study_cases import guarantees_of
 from experiments.talks.terms import ceasefire as ceasefire_of
 from tests.support.talks_tables import GIVES_WAY
 

@@ -1,0 +1,219 @@
+"""Declare what differs between a study of cease-fires and a study of talks.
+
+`Study.declaration` is `CEASEFIRES` or `TALKS`. Other code reads its fields, and does not test which one it has.
+The code of the talks and of the analysis is imported on demand, because it is slow to load.
+"""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Collection, Mapping, Sequence
+from functools import partial
+from typing import Any
+
+from environment.frameworks.names import OBSERVE_ONLY, PLAN
+from environment.support.spellings import CLASS_REFERENCE, class_name
+from experiments.engines import ENGINES, custom_parties
+from experiments.settings import scenario as scenarios
+from experiments.settings.plain_names import DAYS, TALKS_DAYS
+from packaging_support.names import load_module
+
+type Resolver = Callable[..., Any]
+"""Turns a framework, a scenario, settings and days into what an engine simulates."""
+type SettingsAlone = Callable[[Any, dict[str, Any]], dict[str, Any]]
+"""Turns a resolved design point and its settings into the settings of its baseline of Ukraine alone."""
+
+
+class StudyKind(ABC):
+    """What the runner, the storage and the answers need to know about one kind of study."""
+
+    name: str
+    """The value of ``kind`` in a study's file."""
+    noun: str
+    """What is studied, as in "a study of talks"."""
+    run_noun: str
+    """What one run is called."""
+    subject: str
+    """What a study asks about if it names no quantity, as in "How does ... depend on reliability?"."""
+    default_quantity: str
+    """The quantity of a study that names none; empty if it gets the usual answer on survival and its price."""
+    horizon: str
+    """The setting for which ``days`` stands."""
+    engines: Mapping[str, str]
+    """The ``module:function`` of each engine, by the name that users give it."""
+    draws_parameter_sets: bool
+    """Whether the runner draws the calibrated parameter sets. Talks draw them by a setting of their own."""
+    reads_all_columns: bool
+    """Whether results read every column of the runs at once, instead of those that each quantity needs."""
+    tolerance: float
+    """How far the numbers of two runs may differ, in absolute or relative terms, if they are to count as the same."""
+    without_response: Callable[[Any], Any] | None
+    """Derives monitoring only from a resolved design point. With None, it is the built-in framework observe-only."""
+
+    @abstractmethod
+    def resolver(self, fixed_parameters: bool = True) -> Resolver:
+        """Return the function that resolves and validates a design point."""
+
+    @abstractmethod
+    def ukraine_alone(self, points: Sequence[Any], own_clauses: bool) -> SettingsAlone:
+        """Return the function that derives the baseline of Ukraine alone for some resolved design points.
+
+        With `own_clauses`, each keeps its framework's monitoring and action by Ukraine. Otherwise all have the plan's.
+        """
+
+    @abstractmethod
+    def columns(self) -> Collection[str]:
+        """Return the names of the outcomes that every run stores."""
+
+    @abstractmethod
+    def quantities(self) -> Mapping[str, Any]:
+        """Return the declaration of each `analysis.estimation.quantity_types.Quantity`, by its key."""
+
+    @abstractmethod
+    def results_class(self) -> Any:
+        """Return the class that opens the results folder of a sweep."""
+
+    @abstractmethod
+    def replay_command(self, framework: str, scenario: str) -> list[str]:
+        """Return the first words of the command that repeats one run."""
+
+    @abstractmethod
+    def replay_arguments(
+        self, framework: str, scenario: str, settings: Mapping[str, Any], days: float | None, fixed: bool
+    ) -> tuple[str, list[str]]:
+        """Return the function that repeats one run in Python, and its arguments before the seed."""
+
+
+class Ceasefires(StudyKind):
+    """A study in which each run is one cease-fire."""
+
+    name = "ceasefire"
+    noun = "cease-fires"
+    run_noun = "cease-fire"
+    subject = "cease-fire survival"
+    default_quantity = ""
+    horizon = DAYS
+    engines = ENGINES
+    draws_parameter_sets = True
+    reads_all_columns = False
+    tolerance = 0.0
+    without_response = staticmethod(scenarios.without_response)
+
+    def resolver(self, fixed_parameters: bool = True) -> Resolver:
+        """Return the resolver of scenarios. Settings may be ranges unless the parameters are fixed."""
+        return scenarios.resolve if fixed_parameters else scenarios.resolve_with_ranges
+
+    def ukraine_alone(self, points: Sequence[Any], own_clauses: bool) -> SettingsAlone:
+        """Return the function that removes the partners from a cease-fire."""
+        return partial(scenarios.settings_without_partners, own_clauses=own_clauses)
+
+    def columns(self) -> Collection[str]:
+        """Return the outcomes of a cease-fire. This takes a second, because it loads the compiled rules."""
+        names: Collection[str] = load_module("experiments.single").outcome_names()
+        return names
+
+    def quantities(self) -> Mapping[str, Any]:
+        """Return the quantities of cease-fires."""
+        return dict(load_module("analysis.estimation.quantities").QUANTITIES)
+
+    def results_class(self) -> Any:
+        """Return `Results`."""
+        return load_module("analysis.results.study_results").Results
+
+    def replay_command(self, framework: str, scenario: str) -> list[str]:
+        """Return the first words of ``ceasefire run``."""
+        return ["ceasefire", "run", "--framework", framework, "--scenario", scenario]
+
+    def replay_arguments(
+        self, framework: str, scenario: str, settings: Mapping[str, Any], days: float | None, fixed: bool
+    ) -> tuple[str, list[str]]:
+        """Return `ceasefire.run` and its arguments."""
+        objects = _class_objects(settings)
+        optional = {
+            "settings": {key: value for key, value in settings.items() if key not in objects},
+            "days": days,
+            "fixed_parameters": fixed,
+        }
+        words = [repr(framework), f"scenario={scenario!r}"]
+        words += [f"{key.removeprefix('rules.')}={name}" for key, name in objects.items()]
+        words += [f"{name}={value!r}" for name, value in optional.items() if value]
+        return "ceasefire.run", words
+
+
+class Talks(StudyKind):
+    """A study in which each run is a sequence of talks and of the cease-fires that follow them."""
+
+    name = "talks"
+    noun = "talks"
+    run_noun = "negotiation"
+    subject = "the outcome of the talks"
+    default_quantity = "agreed"
+    horizon = TALKS_DAYS
+    engines = {  # noqa: RUF012 - never changed
+        "compiled": "experiments.talks.engine:simulate",
+        "mesa": "experiments.talks.engine:simulate_mesa",
+    }
+    draws_parameter_sets = False
+    reads_all_columns = True
+    tolerance = 1e-10  # the last bit of a package value can depend on the machine that simulated it
+    without_response = None
+
+    def resolver(self, fixed_parameters: bool = True) -> Resolver:
+        """Return the resolver of talks."""
+        from experiments.talks.setting import resolve_talks
+
+        return resolve_talks
+
+    def ukraine_alone(self, points: Sequence[Any], own_clauses: bool) -> SettingsAlone:
+        """Return the function that removes the partners from talks. Guarantees that agree keep their own clauses."""
+        from experiments.talks.baseline import share_ukraine_alone, talks_without_partners
+
+        return partial(talks_without_partners, own_clauses=own_clauses or share_ukraine_alone(points))
+
+    def columns(self) -> Collection[str]:
+        """Return the outcomes of a run of talks."""
+        from experiments.talks.outcomes import OUTCOMES
+
+        return OUTCOMES
+
+    def quantities(self) -> Mapping[str, Any]:
+        """Return the quantities of talks."""
+        return dict(load_module("analysis.estimation.talks_quantities").TALKS_QUANTITIES)
+
+    def results_class(self) -> Any:
+        """Return `TalksResults`."""
+        return load_module("analysis.results.talks.study_results").TalksResults
+
+    def replay_command(self, framework: str, scenario: str) -> list[str]:
+        """Return the first words of ``ceasefire talks``."""
+        usual = {PLAN: [], OBSERVE_ONLY: ["--without-guarantees"]}
+        return [
+            "ceasefire",
+            "talks",
+            "--scenario",
+            scenario,
+            *usual.get(framework, ["--framework", framework]),
+        ]
+
+    def replay_arguments(
+        self, framework: str, scenario: str, settings: Mapping[str, Any], days: float | None, fixed: bool
+    ) -> tuple[str, list[str]]:
+        """Return `ceasefire.talks` and its arguments."""
+        objects = _class_objects(settings)
+        pairs = ", ".join(f"{key!r}: {objects.get(key) or repr(value)}" for key, value in settings.items())
+        return "ceasefire.talks", [repr(scenario), f"{{{pairs}}}", f"days={days}", f"framework={framework!r}"]
+
+
+def _class_objects(settings: Mapping[str, Any]) -> dict[str, str]:
+    """Return the name of each class that a setting refers to as an object, and not by its file."""
+    rules = custom_parties(settings)
+    return {key: str(class_name(rule)) for key, rule in rules.items() if CLASS_REFERENCE.fullmatch(rule)}
+
+
+CEASEFIRES, TALKS = Ceasefires(), Talks()
+KINDS: Mapping[str, StudyKind] = {kind.name: kind for kind in (CEASEFIRES, TALKS)}
+
+
+def kind_named(name: object) -> StudyKind:
+    """Return the declaration for the unchecked ``kind`` of a study's file. Validation refuses an unknown one later."""
+    return KINDS.get(str(name), CEASEFIRES)
