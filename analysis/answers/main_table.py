@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import cached_property
 from typing import Any
 
@@ -9,15 +10,17 @@ import pandas as pd
 
 from analysis.answers.study_facts import TableLine, format_value
 from analysis.answers.study_notes import StudyNotes
+from analysis.answers.tidy import selections
 from analysis.estimation.estimate_table import (
     ATTACKS,
     MONITORING_ONLY,
     UKRAINE_ALONE,
     WAR,
+    EstimateTable,
 )
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import ONE_YEAR_SURVIVAL, SURVIVAL_TO_HORIZON
-from analysis.estimation.vocabulary import Selection
+from analysis.estimation.vocabulary import Selection, look_up, vocabulary
 from environment.support.plain_values import plain
 
 MOST_ROWS = 12
@@ -41,6 +44,23 @@ class MainTable(StudyNotes):
 
     def _line_of(self, point: int) -> TableLine:
         return TableLine(self.label(point), point)
+
+    def selection(self, name: object) -> Selection:
+        """Return what the name of a quantity selects; raise `BadInput` if it is unknown."""
+        is_ranked = bool(self.study.figure.ranking)
+        return look_up(name, vocabulary(self.table.survival, self.table.own_outcomes, is_ranked))
+
+    def selections(
+        self, names: Sequence[Any] = (), after: EstimateTable | None = None
+    ) -> dict[str, Selection]:
+        """Return the `selection` of some names, or else those of the usual quantities of the tidy table.
+
+        The table `after` the change of a what-if may have a longer horizon, or further outcomes.
+        """
+        after = after or self.table
+        survival = after.survival if after.survival == SURVIVAL_TO_HORIZON else self.table.survival
+        own_outcomes = (*self.table.own_outcomes, *after.own_outcomes)
+        return selections(names, survival, bool(self.study.figure.ranking), own_outcomes)
 
     def row(self, line: TableLine, quantity: str, baseline: str = "") -> Estimate:
         """Select the estimate of a line of the table. Baselines, and frameworks without a response, show no gain."""

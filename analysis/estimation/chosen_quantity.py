@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from analysis.estimation.quantities import VIOLENCE
 from analysis.estimation.quantity_names import released_name
-from analysis.estimation.talks_quantities import AGREED
 from analysis.estimation.vocabulary import quantity_of_column, vocabulary
 from experiments.designs.study import Study
 
@@ -12,11 +11,10 @@ from experiments.designs.study import Study
 def chosen_quantity(study: Study) -> str:
     """Return a study's ``quantity``, or else that of its only outcome; empty if it gets the usual answer.
 
-    Talks are about agreement by default.
+    Talks are about agreement by default, unless they search for a threshold.
     """
-    if study.kind == "talks":
-        return study.quantity or AGREED
-    return study.quantity or _only_outcome(study)
+    usual = "" if study.target else study.declaration.default_quantity
+    return study.quantity or usual or _only_outcome(study)
 
 
 def asked_quantities(study: Study) -> list[str]:

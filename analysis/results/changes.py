@@ -18,7 +18,7 @@ from analysis.answers.asking.replayed import Sources
 from analysis.answers.assumption_ranking import AssumptionRanking
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.reproduction import Reproduction, parameter_keys
-from analysis.answers.tidy import framework_columns, selections
+from analysis.answers.tidy import framework_columns
 from analysis.estimation.chosen_quantity import asked_quantities
 from analysis.estimation.distinct_labels import distinct_labels
 from analysis.estimation.estimate_table import (
@@ -29,7 +29,7 @@ from analysis.estimation.estimates import Estimate
 from analysis.estimation.over_assumptions import OverAssumptions
 from analysis.results.experiment_results import ExperimentResults
 from analysis.results.exports.chosen_columns import with_estimates
-from analysis.results.exports.run_table import before_and_after, run_table
+from analysis.results.exports.run_table import before_and_after
 from analysis.results.result import EstimateRow
 from analysis.results.study_results import Results
 from analysis.results.what_if_answer import WhatIfAnswer, answer_over_assumptions, plot_what_if
@@ -161,7 +161,7 @@ class ChangeResults(ExperimentResults):
         before, after = self.stages
         names = {str(number): f"if {describe_settings(each)}" for number, each in enumerate(self.changes)}
         asked = [*asked_quantities(self.study), *quantities]
-        changed = run_table(after.source, after.facts, {CHANGE: names}, asked)
+        changed = self._reader.run_table(after.source, after.facts, {CHANGE: names}, asked)
         return before_and_after(before.run_table(*asked), changed)
 
     @property
@@ -206,12 +206,12 @@ class ChangeResults(ExperimentResults):
     def selected(self, *quantities: str) -> Iterator[EstimateRow]:
         """Yield the rows of `tidy`."""
         estimates = self._estimates
-        selection_by_name = selections(quantities, estimates.survival, own_outcomes=estimates.own_outcomes)
+        selection_by_name = self.results.facts.selections(quantities, self.after)
         if self.quantity_answer and not quantities:
             selection_by_name |= self.quantity_answer.selection
         for change, settings in enumerate(self.changes):
             change_column = {} if self._is_single else {CHANGE: _describe(settings)}
-            for point, columns in framework_columns(self.study, self.results.table).items():
+            for point, columns in framework_columns(self.study, self.results.estimate_table).items():
                 for name, selection in selection_by_name.items():
                     stages = estimates.stages(selection, point, change)
                     for case, estimate in zip(CASES, stages, strict=True):
@@ -284,7 +284,10 @@ class ChangeResults(ExperimentResults):
         return lines
 
     def _sources(self) -> Sources:
-        return {self.results.table: self.results._replays, self.after: self._changed_results._replays}
+        return {
+            self.results.estimate_table: self.results._replays,
+            self.after: self._changed_results._replays,
+        }
 
     @property
     def command(self) -> str:
@@ -313,7 +316,7 @@ class ChangeResults(ExperimentResults):
 
     def _chosen_columns(self) -> Iterator[tuple[str, Sequence[Estimate]]]:
         """Yield the name of each column that a chosen quantity adds to the summary, with an estimate for each row."""
-        points = self.results.table.points
+        points = self.results.estimate_table.points
         frameworks = distinct_labels(point.framework for point in points.values())
         if not self.quantity_answer:
             return
@@ -455,7 +458,7 @@ def stored_changes(results: Results, partial: bool = False) -> ChangeResults | N
         return None
     changes = changes_of(results.study, after.study)
     after.table.read_all_columns()
-    varied = stored_assumptions(after.folder, Stages(results.study, after.study), results.table)
+    varied = stored_assumptions(after.folder, Stages(results.study, after.study), results.estimate_table)
     return ChangeResults(results, after.table, changes, changed=after, over_assumptions=varied)
 
 
@@ -477,7 +480,7 @@ def _belongs_to(changed_study: Study, results: Results) -> bool:
 
 def most_runs(results: Results) -> int:
     """Return the largest number of runs of any framework. A target precision may have stopped them early."""
-    return max(len(point.arms[OWN]) for point in results.table.points.values())
+    return max(len(point.arms[OWN]) for point in results.estimate_table.points.values())
 
 
 def _describe(settings: Mapping[str, Any]) -> str:

@@ -6,7 +6,7 @@ from abc import abstractmethod
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Any, ClassVar
+from typing import TYPE_CHECKING, Any
 
 from analysis.answers.asking.chosen_cases import with_cases
 from analysis.answers.asking.event_frame import event_frame
@@ -18,7 +18,8 @@ from analysis.estimation.event_counts import count
 from analysis.formats.tables import Table
 from analysis.results.plots.quantity_chart import ChartKind
 from analysis.results.quantity_results import QuantityResults
-from analysis.results.question import Answering, Asked, QuantityQuestion
+from analysis.results.question import Asked, QuantityQuestion
+from analysis.results.reader import Reader
 from analysis.results.result import Result
 from analysis.results.several_quantities import answer_about
 from analysis.results.study_quantities import study_answer
@@ -40,6 +41,7 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
     from analysis.charts.axes import ChartAxes
+    from analysis.formats.memo import MemoEntry
     from analysis.results.why_results import WhyResults
 
 WHY_NEEDS = "it needs a comparison, a what-if or a sweep of cease-fires over listed values"
@@ -72,8 +74,6 @@ class ExperimentResults(Result):
     (True, 8)
     """
 
-    _usual_quantity: ClassVar[str] = "survival"
-
     if TYPE_CHECKING:  # at run time, a property would stop subclasses from storing them as attributes
 
         @property
@@ -104,15 +104,15 @@ class ExperimentResults(Result):
     def _usual_plot(self, ax: Axes | None) -> Axes:
         """Plot the `usual_answer`."""
 
-    def _checked(self, question: QuantityQuestion) -> QuantityQuestion:
-        """Return a question in the terms of these runs; raise `BadInput` if their kind cannot answer it."""
-        return question
+    @property
+    def _reader(self) -> Reader:
+        """What differs between the results of cease-fires and of talks."""
+        reader: Reader = self.study.declaration.reader()
+        return reader
 
-    def _answer_by(
-        self, answering: Answering, experiment: Experiment, quantities: Sequence[str], baseline: str
-    ) -> QuantityResults:
-        """Return the answer of `answering`, unless this kind of runs has its own for the quantities."""
-        return answering(experiment, quantities, baseline)
+    def memo_entry(self) -> MemoEntry:
+        """Return what a memo takes from this result, with the limits of its kind of study."""
+        return super().memo_entry()._replace(limits=self._reader.limits or self.limits)
 
     def about(
         self,
@@ -183,8 +183,9 @@ class ExperimentResults(Result):
             where=where,
             runs=runs,
         )
-        answering = partial(self._answer_by, answer_about)
-        result = self._checked(asked).answer(self._experiment(), self._sources, workers, answering)
+        experiment = self._experiment()
+        answering = partial(self._reader.answer_by, answer_about)
+        result = self._reader.checked(asked, experiment).answer(experiment, self._sources, workers, answering)
         return result.titled(question)
 
     def why(
@@ -237,6 +238,7 @@ class ExperimentResults(Result):
         >>> "makes no clear difference to the number of major attacks" in why.finding()
         True
         """
+        self.study.declaration.check("why")
         if self.study.sample:
             raise CeasefireError(f"why cannot explain a sampled study; {WHY_NEEDS}")
         explain = load_module("api.why").explain  # loaded late, because that module depends on this one
@@ -292,6 +294,7 @@ class ExperimentResults(Result):
         >>> ceasefire.compare(runs=8, days=30, workers=1).events("ending")["framework"].unique().tolist()
         ['multi-tier', 'Ukraine alone', 'monitoring only']
         """
+        self.study.declaration.check("events")
         events = count(event, **conditions)
         experiment = with_cases(self._experiment(), where)
         experiment, sources = with_all_columns(experiment, self._sources(), runs)
@@ -308,7 +311,7 @@ class ExperimentResults(Result):
             quantities.extend(self.study.answer.also)
         try:
             experiment = offering_same_days(self._experiment(), quantities)
-            return self._answer_by(study_answer, experiment, quantities, self.study.baseline)
+            return self._reader.answer_by(study_answer, experiment, quantities, self.study.baseline)
         except BadInput as fault:
             return fault
 
@@ -329,7 +332,7 @@ class ExperimentResults(Result):
     @property
     def _default_quantity(self) -> str:
         """The quantity of a study that has not chosen one: that of its target, if it has one."""
-        return self.study.target.measured if self.study.target else self._usual_quantity
+        return self.study.target.measured if self.study.target else self._reader.usual_quantity
 
     def answer(self) -> Exhibit:
         """Return the short answer that the results print: about the study's ``quantity``, or else about survival.

@@ -19,7 +19,7 @@ from analysis.answers.ranking import Ranking
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.study_facts import ASSUMPTION_SETS, CALIBRATED_SETS, TableLine
 from analysis.answers.threshold_search import ThresholdSearch
-from analysis.answers.tidy import factors, selections, unpacked
+from analysis.answers.tidy import factors, unpacked
 from analysis.charts.picture import Picture as Picture
 from analysis.estimation.chosen_quantity import undeclared_outcomes
 from analysis.estimation.contrasts import CONTROL, KINDS, contrasts
@@ -50,11 +50,9 @@ from analysis.estimation.point_columns import with_parameters
 from analysis.estimation.precision import precision_table
 from analysis.estimation.quantities import ATTACKS, QUANTITIES, RELATIVE_QUANTITIES, columns_needed
 from analysis.estimation.quantity_names import NAMES
-from analysis.estimation.quantity_text import UNMEANT
 from analysis.estimation.reach import reach_table, response_curves
 from analysis.estimation.residuals import has_residuals
 from analysis.estimation.study_tables import (
-    DIFFERENCES,
     append_columns,
     differences_view,
     effect_columns,
@@ -63,13 +61,11 @@ from analysis.estimation.study_tables import (
 from analysis.estimation.vocabulary import (
     Measure,
     Selection,
-    look_up,
     vocabulary,
 )
 from analysis.formats.tables import caption_text
 from analysis.results.experiment_results import ExperimentResults
 from analysis.results.exports.chosen_columns import with_estimates
-from analysis.results.exports.run_table import run_table
 from analysis.results.question import Asked
 from analysis.results.range_results import RangeResults
 from analysis.results.result import EstimateRow
@@ -85,7 +81,7 @@ from analysis.wording.labels import (
     RELIABILITY,
     total_warning,
 )
-from analysis.wording.limits import failure_notes, is_faith_uncertain
+from analysis.wording.limits import failure_notes
 from analysis.wording.notes import NO_FORECAST, WHO_EARLIER
 from environment.errors import BadInput, CeasefireError, RunFailed, nearest, notice
 from environment.support.plain_values import plain_arguments, whole_number
@@ -154,7 +150,7 @@ class Results(ExperimentResults):
     Raises
     ------
     BadInput
-        If the folder is not a results folder, or holds talks or a sampled study other than ``all-assumptions``.
+        If the folder is not a results folder, or holds a sampled study other than ``all-assumptions``.
     FolderInUse
         If a sweep is writing into it.
     CeasefireError
@@ -182,10 +178,6 @@ class Results(ExperimentResults):
 
     def __init__(self, folder: str | Path) -> None:
         stored = open_results(user_path(folder, "folder"), runs_alone=True)
-        if stored.study.kind != "ceasefire":
-            raise BadInput(
-                "folder", str(folder), "a sweep of cease-fires, not of talks; ceasefire.load opens both"
-            )
         if stored.study.sample is not None and stored.study.sample.method != ASSUMPTIONS:
             raise BadInput(
                 "folder",
@@ -208,7 +200,8 @@ class Results(ExperimentResults):
         )
         self.made_by = origin_of(self._provenance).made_by
         self._outcomes: dict[str, OutcomeEstimates] = {}
-        self._reread = partial(_stored_runs, stored) if stored else None
+        has_unread_columns = stored and not study.declaration.reads_all_columns
+        self._reread = partial(_stored_runs, stored) if stored and has_unread_columns else None
 
     def _pool(self, stored: ResultsFolder) -> None:
         grid, runs, without_partners = pool_sample(stored)
@@ -279,7 +272,7 @@ class Results(ExperimentResults):
     @cached_property
     def core_runs(self) -> pd.DataFrame:
         """The runs with only the columns that the study's printed tables need."""
-        return self._opened.load(run_columns(self.study, "scenario"), categories=True)
+        return self._reader.core_runs(self._opened)
 
     @cached_property
     def without_partners(self) -> pd.DataFrame | None:
@@ -287,9 +280,14 @@ class Results(ExperimentResults):
         return self._stored.without_partners() if self._stored else None
 
     @cached_property
-    def table(self) -> EstimateTable:
+    def estimate_table(self) -> EstimateTable:
         """The rows of `estimates`, for selecting one at a time."""
         return self._table(self.without_partners)
+
+    @property
+    def table(self) -> EstimateTable:
+        """The `estimate_table`. Code that may get a `TalksResults`, where this is a data frame, uses that name."""
+        return self.estimate_table
 
     def _table(
         self,
@@ -300,7 +298,7 @@ class Results(ExperimentResults):
         reread = (
             partial(self._reread, *columns_needed(QUANTITIES), *self.own_outcomes) if self._reread else None
         )
-        table = EstimateTable(
+        table = self._reader.table_class(
             self.core_runs if runs is None else runs,
             self.parameters,
             without_partners,
@@ -310,23 +308,14 @@ class Results(ExperimentResults):
             partner_tiers=partial(tiers_of_partners, self.study, self._provenance),
             own_outcomes=self.own_outcomes,
         )
-        table.mark_uncertain_faith(self._points_with_uncertain_faith)
+        self._reader.complete(table, self.study, self._first_values)
         return table
 
-    @cached_property
-    def _points_with_uncertain_faith(self) -> list[int]:
-        point_settings = [expanded(self.study.settings_at(row)[1]) for row in self.study.grid()]
-        default = (
-            0 if UNMEANT in point_settings[0] else self._first_values.get(UNMEANT, 0)
-        )  # of a scenario file
-        chances = (settings.get(UNMEANT, default) for settings in point_settings)
-        return [point for point, chance in enumerate(chances) if is_faith_uncertain(chance)]
-
     def _complete_table(self) -> EstimateTable:
-        if not self.table.points:
+        if not self.estimate_table.points:
             raise RunFailed("no run was completed; the column error of runs says why")
         if not self._reread:
-            return self.table
+            return self.estimate_table
         runs, without_partners = self._reread(*stored_outcomes(), *self.own_outcomes)
         return self._table(without_partners, runs=runs)
 
@@ -339,7 +328,7 @@ class Results(ExperimentResults):
     def tables(self) -> dict[str, EstimateTable]:
         """The table of estimates for each level of Russia's incentive to attack that was run, the main one first."""
         own, *further = incentives_of(self.core_runs, self.study.loss())
-        return {own: self.table} | {name: self._table(violator=name) for name in further}
+        return {own: self.estimate_table} | {name: self._table(violator=name) for name in further}
 
     @property
     def basis(self) -> str:
@@ -378,7 +367,7 @@ class Results(ExperimentResults):
         return int((self.core_runs["status"] == "failed").sum()) + baselines
 
     def _check_plottable(self) -> None:
-        if not self.table.points:
+        if not self.estimate_table.points:
             raise RunFailed(
                 "there is nothing to plot, because every design point's runs failed; the column error of runs says why"
             )
@@ -445,7 +434,7 @@ class Results(ExperimentResults):
         >>> rows[["framework", "reliability"]].iloc[-1].to_dict()
         {'framework': 'multi-tier', 'reliability': 1.0}
         """
-        frame = self.table.frame.copy()
+        frame = self.estimate_table.frame.copy()
         return frame.assign(basis="all assumptions") if self._varies_all else frame
 
     def run_table(self, *quantities: str) -> pd.DataFrame:
@@ -470,7 +459,7 @@ class Results(ExperimentResults):
         >>> results.run_table()["case"].unique().tolist()
         ['monitoring only', 'Ukraine alone', '0%', '50%', '100%']
         """
-        return run_table(self.source, self.facts, quantities=quantities)
+        return self._reader.run_table(self.source, self.facts, quantities=quantities)
 
     @plain_arguments
     def estimate(
@@ -513,10 +502,7 @@ class Results(ExperimentResults):
         if versus is not None:
             versus = point_named(self._cases, "versus", versus, like=point)
             points.append(versus)
-        valid_names = vocabulary(
-            self.table.survival, self.table.own_outcomes, ranked=bool(self.study.figure.ranking)
-        )
-        key, usual_baseline, arm = look_up(quantity, valid_names)
+        key, usual_baseline, arm = self.facts.selection(quantity)
         if baseline != FIRST_CASE:
             baseline = baseline_named(baseline)
         if versus is not None and key in CHANGES and not baseline:
@@ -528,19 +514,19 @@ class Results(ExperimentResults):
         if versus is not None and is_relative:
             raise BadInput("versus", versus, f"none, because {quantity} is already relative to {baseline}")
         for number in points:
-            if reason := self.table.why_unknown(required_key, number, baseline, arm):
+            if reason := self.estimate_table.why_unknown(required_key, number, baseline, arm):
                 origin = f". {self._origin_note}" if self._origin_note else ""
                 raise BadInput("quantity", quantity, f"a quantity that these runs allow; {reason}{origin}")
         if versus is None:
-            return self.table.row(key, point, baseline, arm)
-        return self.table.between(key, point, versus, baseline, arm)
+            return self.estimate_table.row(key, point, baseline, arm)
+        return self.estimate_table.between(key, point, versus, baseline, arm)
 
     @cached_property
     def uncertainty(self) -> Uncertainty | None:
         """The spread over all assumptions, and where the partners do harm; None unless the study varied them all."""
-        if not self._varies_all or not self.table.points:
+        if not self._varies_all or not self.estimate_table.points:
             return None
-        if UKRAINE_ALONE not in self.table.points[0].arms:
+        if UKRAINE_ALONE not in self.estimate_table.points[0].arms:
             return None
         from analysis.results.uncertainty import Uncertainty
 
@@ -569,11 +555,11 @@ class Results(ExperimentResults):
         return self._cases._replace(notes=notes, reproduction=self.reproduction, origin=self._origin_note)
 
     def _sources(self) -> Sources:
-        return {self.table: self._replays}
+        return {self.estimate_table: self._replays}
 
     def usual_answer(self) -> Exhibit:
-        """Return the answer about survival."""
-        if not self.table.points:
+        """Return the answer about the threshold or, without a target, about the usual quantity."""
+        if not self.estimate_table.points:
             warning = "Too few runs were completed for an answer."
             exhibit = Exhibit(question=self.study.question, results=[], warnings=[warning])
             return exhibit.with_notes(failure_notes(self.failed))
@@ -588,7 +574,11 @@ class Results(ExperimentResults):
             return ThresholdAnswer(self._experiment(), facts)
         if isinstance(facts, Ranking):
             return RankingAnswer(self._experiment(), facts)
-        return UsualAnswer(self._experiment(), facts)
+        return UsualAnswer(self._experiment(), facts, self._reader.usual_quantity)
+
+    def further_tables(self) -> str:
+        """Return the text tables with which ``--all`` begins."""
+        return "\n\n".join(self._reader.further_tables(self.facts, self.core_runs))
 
     def finding(self) -> str:
         """Return the first line of the result on survival, which is also the title of the usual chart."""
@@ -667,7 +657,7 @@ class Results(ExperimentResults):
                 estimates = [self._summary_estimate(selection, line) for line in self.facts.summary_lines]
                 table = with_estimates(table, {name: estimates})
             elif name not in table.index:
-                estimate = selection.estimate(self.table, point=0)
+                estimate = selection.estimate(self.estimate_table, point=0)
                 table.loc[name] = pd.Series(estimate.exported.as_row()).rename({"estimate": "mean"})
         return table
 
@@ -678,7 +668,7 @@ class Results(ExperimentResults):
             if selection.baseline or selects_other_arm:
                 return Estimate()
             selection = selection._replace(arm=line.arm)
-        return selection.estimate(self.table, line.point)
+        return selection.estimate(self.estimate_table, line.point)
 
     @property
     def has_bounds(self) -> bool:  # type: ignore[override]
@@ -691,7 +681,7 @@ class Results(ExperimentResults):
 
     def selected(self, *quantities: str) -> Iterator[EstimateRow]:
         """Yield the rows of `tidy`. A study with a target begins with the quantity ``threshold``."""
-        factors_by_point = factors(self.study, self.table)
+        factors_by_point = factors(self.study, self.estimate_table)
         baseline_comparisons = {}
         facts = self.facts
         if isinstance(facts, ThresholdSearch):
@@ -707,20 +697,14 @@ class Results(ExperimentResults):
                 return
             quantities = tuple(name for name in quantities if name != "threshold")
             if not quantities:
-                usual_names = selections(names=(), survival=self.table.survival)
-                quantities = (*usual_names, facts.quantity)
-        selections_by_name = selections(
-            quantities,
-            self.table.survival,
-            ranked=bool(self.study.figure.ranking),
-            own_outcomes=self.own_outcomes,
-        )
+                quantities = (*facts.selections(), facts.quantity)
+        selections_by_name = facts.selections(quantities)
         if self.quantity_answer and not quantities:
             selections_by_name |= self.quantity_answer.selection
         selections_by_name |= baseline_comparisons
         for point, factor_values in factors_by_point.items():
             for name, selection in selections_by_name.items():
-                yield EstimateRow(factor_values, name, selection.estimate(self.table, point))
+                yield EstimateRow(factor_values, name, selection.estimate(self.estimate_table, point))
 
     def _usual_plot(self, ax: Axes | None) -> Axes:
         from analysis.results.plots.threshold_chart import plot_threshold  # printing needs no Matplotlib
@@ -756,6 +740,7 @@ class Results(ExperimentResults):
         """
         from analysis.results.plots.survival_chart import plot_over_time
 
+        self.study.declaration.check("survival")
         self._check_plottable()
         return plot_over_time(self.facts, "" if plain else self.finding(), ax)
 
@@ -790,13 +775,14 @@ class Results(ExperimentResults):
         >>> doomed.typical("failure").summary().index[0]
         'a renunciation by Russia'
         """
+        self.study.declaration.check("survival")
         if kind != "failure":
             raise BadInput("kind", kind, '"failure"')
         if point is None:
             # On a numeric axis, take the point that the answer describes.
             point = self.facts.described_point if self.facts.axis else 0
         point = whole_number("point", point)
-        if point not in self.table.points:
+        if point not in self.estimate_table.points:
             raise BadInput(
                 "point", point, f"a design point with completed runs, from 0 to {self.study.size() - 1}"
             )
@@ -833,13 +819,15 @@ class Results(ExperimentResults):
         """The facts of the study that its answers use: the names of the cases, the notes and the main table."""
         sets_noun = SAMPLED_SETS.get(self._sampling_method, CALIBRATED_SETS)
         study = self.study
-        table = self.table
+        table = self.estimate_table
         if study.target and len(table.points) == study.size():
-            return ThresholdSearch(study, table, self._first_values, sets_noun, failed=self.failed)
+            return self._reader.threshold_class(
+                study, table, self._first_values, sets_noun, failed=self.failed
+            )
         if study.figure.ranking and 0 in table.points and len(table.points) > 1:
             return Ranking(study, table, self._first_values, sets_noun, failed=self.failed)
         sampled = self.source.study if self._sampling_method == HYPERCUBE else None
-        return MainTable(
+        return self._reader.facts_class(
             study,
             table,
             self._first_values,
@@ -852,7 +840,7 @@ class Results(ExperimentResults):
     @cached_property
     def primary(self) -> pd.DataFrame:
         """The effects on the primary outcome, one row per design point."""
-        return effects_in(self.table, self.core_runs, self.outcomes[:1])
+        return effects_in(self.estimate_table, self.core_runs, self.outcomes[:1])
 
     def effects(self, outcome: Asked | None = None) -> pd.DataFrame:
         """Estimate the relative reduction in each outcome compared with monitoring only.
@@ -927,7 +915,7 @@ class Results(ExperimentResults):
         >>> results.differences()[["first", "second", "quantity"]].iloc[0].tolist()
         ['0', '0.5', 'holds']
         """
-        asked = DIFFERENCES if outcome is None else [outcome]
+        asked = self._reader.compared_quantities if outcome is None else [outcome]
         outcomes = [OutcomeEstimates(*self._table_for(each), set_intervals=True) for each in asked]
         return with_parameters(differences_view(outcomes, self.study), self.study)
 
@@ -1151,6 +1139,7 @@ class Results(ExperimentResults):
 
     def outcome_estimates(self, outcome: Asked | None = None) -> OutcomeEstimates:
         """Return the estimates behind `effects` for one outcome, by default the primary one."""
+        self.study.declaration.check("effects")
         if outcome is None:
             outcome = outcome_of_column(self.outcomes[0])
         if not isinstance(outcome, str):
@@ -1161,7 +1150,8 @@ class Results(ExperimentResults):
 
     def _table_for(self, outcome: Asked, incentive: str = "") -> tuple[EstimateTable, str]:
         """Return a table whose runs have what an outcome needs, and the outcome's name; or raise `BadInput`."""
-        table = self.tables[incentive] if incentive else self.table
+        table = self.tables[incentive] if incentive else self.estimate_table
+        outcome = self._reader.checked_quantity(outcome)
         if isinstance(outcome, Count | Ratio | OwnQuantity):
             return self._replayed_table(outcome)
         if not isinstance(outcome, str):
@@ -1172,7 +1162,9 @@ class Results(ExperimentResults):
                     "outcome", outcome, "a quantity of a framework; effects are relative to monitoring only"
                 )
             return table, outcome
-        if outcome in self.outcomes or outcome in outcomes_in(self.core_runs, self.parameters):
+        if outcome in (*self.outcomes, *table.defined) or outcome in outcomes_in(
+            self.core_runs, self.parameters
+        ):
             return table, outcome
         columns = outcomes_in(self.runs, self.parameters)
         if outcome in columns:
@@ -1206,7 +1198,10 @@ class Results(ExperimentResults):
     def _panel(self, outcome: Asked | None = None) -> tuple[Panel, OutcomeEstimates]:
         """Return an outcome's paired runs and its estimates; raise `RunFailed` if no replication is complete."""
         estimates = self.outcome_estimates(outcome)
-        if len(self.table.points) == self.core_runs.loc[self.core_runs["arm"] == FULL, "point"].nunique():
+        if (
+            len(self.estimate_table.points)
+            == self.core_runs.loc[self.core_runs["arm"] == FULL, "point"].nunique()
+        ):
             panel = build_panel(estimates)
             if panel.size:
                 return panel, estimates
@@ -1267,8 +1262,9 @@ class Results(ExperimentResults):
 
     @cached_property
     def _survival(self) -> StudySurvival:
+        self.study.declaration.check("survival")
         panel, _ = self._panel()
-        return StudySurvival(self.study, self.core_runs, self.table, panel)
+        return StudySurvival(self.study, self.core_runs, self.estimate_table, panel)
 
     def figure(self, name: str, outcome: str | None = None) -> Picture:
         """Render one of the study's figures as SVG, PNG and PDF.
@@ -1301,7 +1297,7 @@ class Results(ExperimentResults):
         if name == "estimates":
             return Picture(self.figure_files())
         if name == "front":
-            return Picture(self._draw_front(outcome) if len(self.table.points) <= MOST_JOINT else {})
+            return Picture(self._draw_front(outcome) if len(self.estimate_table.points) <= MOST_JOINT else {})
         return Picture(self._survival.figure(name, self._effects_caption(self.outcome_estimates())))
 
     def _draw_front(self, outcome: str | None) -> dict[str, bytes]:

@@ -25,10 +25,10 @@ if TYPE_CHECKING:
 class UsualAnswer:
     """The exhibit of ``about("survival")``. Its numbers also have the columns of the main table."""
 
-    def __init__(self, experiment: Experiment, table: MainTable) -> None:
+    def __init__(self, experiment: Experiment, table: MainTable, quantity: str = "survival") -> None:
         self._experiment = experiment
         self._table = table
-        self.general = QuantityResults(experiment, "survival")
+        self.general = QuantityResults(experiment, quantity)
         self._factors = experiment.layout.factors
 
     def finding(self) -> str:

@@ -12,8 +12,6 @@ from analysis.formats.tables import narrow_head, text_table
 from analysis.results.changes import ChangeResults
 from analysis.results.exports.answer_files import ranges_answer
 from analysis.results.exports.runs_file import WithRuns
-from analysis.results.result import Result
-from analysis.results.sections.printed_details import detail_tables
 from analysis.results.study_results import Results
 from analysis.sensitivity.robustness import alternatives_table, describe_findings
 from analysis.storage.results_folder import same_design
@@ -26,7 +24,7 @@ SWEEP_SECTIONS = ("headline", "reach", "parts")
 """The sections of ``ceasefire effects`` that a sweep prints with ``--all``."""
 
 
-def print_details(result: Result, everything: bool, sections: Sequence[str] = SWEEP_SECTIONS) -> None:
+def print_details(result: Any, everything: bool, sections: Sequence[str] = SWEEP_SECTIONS) -> None:
     """Print which of the user's ranges matters most and, with `everything`, the further tables of any sweep."""
     if isinstance(result, Results):
         if answer := ranges_answer(result):
@@ -37,24 +35,17 @@ def print_details(result: Result, everything: bool, sections: Sequence[str] = SW
             print("The following tables describe the comparison before the change.\n")
         _print_grid(result.results, everything, sections)
     elif everything:
-        _print_others(result)
+        from ceasefire.commands.sweep_sampled import print_sampled
+
+        print_sampled(result)
 
 
 def runs_of(result: Any) -> WithRuns:
     """Return the results that have the runs behind an answer."""
-    has_runs = isinstance(result, Results | ChangeResults) or result.study.kind == "talks"
-    runs: WithRuns = result if has_runs else Results.from_folder(result.source)
+    runs: WithRuns = (
+        result if isinstance(result, Results | ChangeResults) else Results.from_folder(result.source)
+    )
     return runs
-
-
-def _print_others(results: Any) -> None:
-    """Print the further tables of talks or of a sampled study."""
-    if results.study.kind == "talks":
-        print(results.further_tables(), end="\n\n")
-    else:
-        from ceasefire.commands.sweep_sampled import print_sampled
-
-        print_sampled(results)
 
 
 def _print_grid(results: Results, everything: bool, sections: Sequence[str]) -> None:
@@ -71,7 +62,10 @@ def _further_tables(results: Results, sections: Sequence[str]) -> Iterator[str]:
     from analysis.results.sections.effect_sections import build_sections
 
     study = results.study
-    yield from detail_tables(results.facts)
+    if details := results.further_tables():
+        yield details
+    if not study.declaration.allows("effects"):
+        return
     yield from (section.text() for section in build_sections(results, sections))
     if (compared := alternatives_table(study, results.table)) is not None:
         yield alternatives_text(compared, study.outcomes[0])

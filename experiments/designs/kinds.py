@@ -11,6 +11,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import partial
 from typing import Any
 
+from environment.errors import CeasefireError
 from environment.frameworks.names import OBSERVE_ONLY, PLAN
 from environment.support.spellings import CLASS_REFERENCE, class_name
 from experiments.engines import ENGINES, custom_parties
@@ -22,6 +23,8 @@ type Resolver = Callable[..., Any]
 """Turns a framework, a scenario, settings and days into what an engine simulates."""
 type SettingsAlone = Callable[[Any, dict[str, Any]], dict[str, Any]]
 """Turns a resolved design point and its settings into the settings of its baseline of Ukraine alone."""
+
+NO_REPLAY = "the events of talks cannot be counted; `ceasefire talks --all` prints those of one negotiation"
 
 
 class StudyKind(ABC):
@@ -49,6 +52,17 @@ class StudyKind(ABC):
     """How far the numbers of two runs may differ, in absolute or relative terms, if they are to count as the same."""
     without_response: Callable[[Any], Any] | None
     """Derives monitoring only from a resolved design point. With None, it is the built-in framework observe-only."""
+    refusals: Mapping[str, str] = {}
+    """The analyses that these runs do not allow, each with the reason and the nearest question that works."""
+
+    def allows(self, analysis: str) -> bool:
+        """Return whether these runs allow an analysis: "why", "events", "effects" or "survival"."""
+        return analysis not in self.refusals
+
+    def check(self, analysis: str) -> None:
+        """Raise `CeasefireError` unless these runs allow an analysis."""
+        if not self.allows(analysis):
+            raise CeasefireError(self.refusals[analysis])
 
     @abstractmethod
     def resolver(self, fixed_parameters: bool = True) -> Resolver:
@@ -72,6 +86,10 @@ class StudyKind(ABC):
     @abstractmethod
     def results_class(self) -> Any:
         """Return the class that opens the results folder of a sweep."""
+
+    @abstractmethod
+    def reader(self) -> Any:
+        """Return the `analysis.results.reader.Reader` with which `Results` and its relatives read these runs."""
 
     @abstractmethod
     def replay_command(self, framework: str, scenario: str) -> list[str]:
@@ -120,6 +138,10 @@ class Ceasefires(StudyKind):
         """Return `Results`."""
         return load_module("analysis.results.study_results").Results
 
+    def reader(self) -> Any:
+        """Return the reader of cease-fires."""
+        return load_module("analysis.results.reader").Reader()
+
     def replay_command(self, framework: str, scenario: str) -> list[str]:
         """Return the first words of ``ceasefire run``."""
         return ["ceasefire", "run", "--framework", framework, "--scenario", scenario]
@@ -157,6 +179,16 @@ class Talks(StudyKind):
     reads_all_columns = True
     tolerance = 1e-10  # the last bit of a package value can depend on the machine that simulated it
     without_response = None
+    refusals = {  # noqa: RUF012 - never changed
+        "why": "why cannot explain talks, because its switches concern cease-fires. To see which terms change, use "
+        "--quantity agreed_line or another issue. To explain a guarantee's effect on a signed cease-fire, use --why on "
+        "a comparison without a quantity of the talks",
+        "events": NO_REPLAY,
+        "effects": "this analysis concerns relative reductions in the outcomes of cease-fires. For talks, use "
+        "estimate, differences or about(QUANTITY).main_effects()",
+        "survival": "this analysis follows one cease-fire in each run, but talks may agree on none or on several. Use "
+        'about("agreement_survival") or about("lasting_agreement")',
+    }
 
     def resolver(self, fixed_parameters: bool = True) -> Resolver:
         """Return the resolver of talks."""
@@ -183,6 +215,10 @@ class Talks(StudyKind):
     def results_class(self) -> Any:
         """Return `TalksResults`."""
         return load_module("analysis.results.talks.study_results").TalksResults
+
+    def reader(self) -> Any:
+        """Return the reader of talks."""
+        return load_module("analysis.results.talks.reader").TalksReader()
 
     def replay_command(self, framework: str, scenario: str) -> list[str]:
         """Return the first words of ``ceasefire talks``."""

@@ -85,7 +85,7 @@ def store_answer(folder: Path, result: Result, figures: bool = True) -> None:
     if has_search(folder):
         folder_files.add(f"{SEARCH}/")
     chart = {}
-    if figures and not (isinstance(result, Results) and not result.table.points):
+    if figures and not (isinstance(result, Results) and not result.estimate_table.points):
         try:
             [chart[CHART]] = result.figure_files(["png"]).values()
         except Exception as error:  # noqa: BLE001 - whatever stops a chart must not lose the answer

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from analysis.estimation.quantity_names import name_of
 from analysis.formats.table_files import signed_csv
@@ -15,9 +14,6 @@ from analysis.storage.results_folder import open_unchecked
 from experiments.storage.explanation import is_explanation
 from experiments.storage.layout import RUNS_TABLE, is_shard
 
-if TYPE_CHECKING:
-    from analysis.results.talks.study_results import TalksResults
-
 MOST_RUNS = 2**20 - 1
 """The number of rows that Excel opens below a heading."""
 TOO_MANY_RUNS = (
@@ -25,16 +21,12 @@ TOO_MANY_RUNS = (
     "For that table, open the results folder in Python: `ceasefire.load(FOLDER).run_table()`."
 )
 
-type WithRuns = Results | ChangeResults | TalksResults
+type WithRuns = Results | ChangeResults
 
 
 def runs_behind(folder: Path, result: Result) -> WithRuns | None:
     """Return the runs of a result's folder; None for the steps of an explanation."""
     stored = open_unchecked(folder)
-    if stored.study.kind == "talks":
-        from analysis.results.talks.study_results import TalksResults
-
-        return result if isinstance(result, TalksResults) else TalksResults.from_folder(stored)
     if is_explanation(stored.study):
         return None
     return result if isinstance(result, Results | ChangeResults) else Results.from_folder(stored)

@@ -2,23 +2,32 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
+import pandas as pd
+
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.caveats import study_assumptions
+from analysis.answers.main_table import MainTable
 from analysis.answers.study_notes import StudyNotes
+from analysis.answers.talks_outcomes import HEADS
+from analysis.answers.threshold_search import ThresholdSearch
+from analysis.answers.tidy import unpacked
 from analysis.answers.without_effect import study_notes
-from analysis.estimation.estimate_table import OWN, EstimateTable
+from analysis.estimation.estimate_table import OWN, EstimateTable, TalksTable
 from analysis.estimation.talks_quantities import (
     CEDING_LINES,
     LASTING,
     SURVIVAL,
     TALKS_QUANTITIES,
     option_key,
+    talks_quantity,
+    with_options,
 )
+from analysis.estimation.vocabulary import Selection
 from analysis.talks.answer import PRESSURE_FROM, WAIVER, pressure_notes, setting_warnings
 from analysis.talks.guarantee_notes import NamedTalks, assumed_effect_notes, guarantee_notes
 from analysis.wording.assumptions import Clauses
@@ -44,8 +53,6 @@ from experiments.versioning.earlier_versions import version_defaults
 from experiments.versioning.identity import SEMANTICS
 
 if TYPE_CHECKING:
-    import pandas as pd
-
     from experiments.designs.study import Study
 
 ASSUMED_STAKES = "Stakes and red lines are assumed."
@@ -73,8 +80,30 @@ UNUSED_FRAMEWORK = Note(
 )
 
 
-class TalksWording(StudyNotes):
+class TalksWording(MainTable):
     """The facts of a study of talks, in words."""
+
+    def selection(self, name: object) -> Selection:
+        """Return what the name of a quantity of the talks selects; raise `BadInput` for any other."""
+        return Selection(talks_quantity(str(name)))
+
+    def selections(
+        self, names: Sequence[Any] = (), after: EstimateTable | None = None
+    ) -> dict[str, Selection]:
+        """Return the `selection` of some names, or else of the main table's columns. An issue gives its options."""
+        return {name: self.selection(name) for name in with_options([*map(str, unpacked(names))]) or HEADS}
+
+    @property
+    def listed_quantities(self) -> list[Selection]:
+        """The columns of the main table."""
+        return [*self.selections().values()]
+
+    def summary(self) -> pd.DataFrame:
+        """Return the columns of the main table, with a row for each of the `summary_lines`."""
+        lines = self.summary_lines
+        index = pd.Index([line.arm or self._key(line.point) for line in lines], dtype=object)
+        rows = [{name: self.row(line, name).value for name in HEADS} for line in lines]
+        return pd.DataFrame(rows, index.rename(", ".join(self.table.parameters)))
 
     @property
     def settings(self) -> Clauses:
@@ -202,6 +231,10 @@ class TalksWording(StudyNotes):
         return shares
 
 
+class TalksThreshold(ThresholdSearch, TalksWording):
+    """The facts of a study of talks with a ``[target]``."""
+
+
 def _framework_warnings(study: Study) -> list[str]:
     """Return a warning if a stored study varies the framework, but is from before talks read it."""
     frameworks = {study.settings_at(row)[0] for row in study.rows()}
@@ -222,10 +255,14 @@ def talks_experiment(
     study: Study, runs: pd.DataFrame, failed: int = 0, ukraine_alone: pd.DataFrame | None = None
 ) -> Experiment:
     """Return a study of talks with the table of its `runs` and of any baseline, its layout and its notes."""
-    table = EstimateTable(runs, study.varied(), ukraine_alone, own_outcomes=[*TALKS_QUANTITIES])
+    table = TalksTable(runs, study.varied(), ukraine_alone)
+    set_horizons(table, study)
+    return Experiment.of(TalksWording(study, table, failed=failed))
+
+
+def set_horizons(table: EstimateTable, study: Study) -> None:
+    """Give each arm of a new table its horizon, which the time in force does not show as it does without talks."""
     grid = study.grid()
-    # The time in force does not show the horizon, as it does without talks.
     for number, point in table.points.items():
         days = float(talks_values(study, grid[number])[TALKS_DAYS])
         point.arms.update({name: replace(arm, days=days) for name, arm in point.arms.items()})
-    return Experiment.of(TalksWording(study, table, failed=failed))

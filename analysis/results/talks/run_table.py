@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 import numpy as np
 import pandas as pd
 
 from analysis.answers.study_facts import StudyFacts
 from analysis.estimation.arms import Arm
+from analysis.estimation.chosen_quantity import asked_quantities
 from analysis.estimation.talks_quantities import (
     AGREED,
     ISSUES,
@@ -14,8 +17,9 @@ from analysis.estimation.talks_quantities import (
     LEAVES_DONETSK,
     TALKS_QUANTITIES,
     TALKS_WAR_RISK,
+    talks_quantity,
 )
-from analysis.results.exports.run_table import FAILED, REPLICATION, in_cases, stored_runs
+from analysis.results.exports.run_table import FAILED, REPLICATION, ValueNames, in_cases, stored_runs
 from analysis.storage.results_folder import ResultsFolder
 from experiments.talks.outcomes import course_outcome_types
 
@@ -23,18 +27,27 @@ QUANTITIES = (AGREED, LASTING, LEAVES_DONETSK, TALKS_WAR_RISK, "talks_ground_los
 DECIMALS = 8
 
 
-def talks_run_table(stored: ResultsFolder, facts: StudyFacts) -> pd.DataFrame:
+def talks_run_table(
+    stored: ResultsFolder,
+    facts: StudyFacts,
+    value_names: ValueNames | None = None,
+    quantities: Sequence[str] = (),
+) -> pd.DataFrame:
     """Return the table of runs.csv; see `TalksResults.run_table`."""
     runs = stored_runs(stored, list(course_outcome_types()))
     is_done = runs["status"] == "done"
     done = runs[is_done]
-    asked = [stored.study.quantity, *(stored.study.answer.also if stored.study.answer else ())]
-    names = dict.fromkeys([*QUANTITIES, *(name for name in asked if name and name not in ISSUES)])
+    asked = map(talks_quantity, [*asked_quantities(stored.study), *quantities])
+    names = dict.fromkeys([*QUANTITIES, *(name for name in asked if name not in ISSUES)])
     amounts = pd.DataFrame({name: _amounts(done, name) for name in names}, index=done.index)
     ending = runs["talks_ending"].astype(object).where(is_done, FAILED).rename("ending")
     terms = runs[list(ISSUES)].mask(lambda options: options == "")  # no agreement
     return in_cases(
-        runs, stored, facts, pd.concat([runs[[REPLICATION]], ending, amounts, terms], axis="columns")
+        runs,
+        stored,
+        facts,
+        pd.concat([runs[[REPLICATION]], ending, amounts, terms], axis="columns"),
+        value_names,
     )
 
 

@@ -15,7 +15,7 @@ from analysis.answers.number_rows import NumberRow, effect_rows, level_rows
 from analysis.answers.reproduction import Reproduction
 from analysis.estimation.factorial import Factorial, Place
 from analysis.estimation.reported import Estimate
-from analysis.estimation.talks_quantities import AGREED, ISSUES, share_keys
+from analysis.estimation.talks_quantities import AGREED, ISSUES
 from analysis.estimation.vocabulary import Selection
 from analysis.formats.tables import Table, caption_text, text_table
 from analysis.results.exports.quantity_rows import EFFECT_COLUMNS, effect_record
@@ -41,15 +41,6 @@ MOST_PANELS = 3
 """The number of issues up to which a chart adds those that also move."""
 MOST_BARS = 12
 """The most cases that a chart shows."""
-
-
-def with_options(names: Sequence[str]) -> list[str]:
-    """Return the names of some quantities, with each issue replaced by its options and "no deal".
-
-    The options come last, so that they leave room in a short answer for the other quantities.
-    """
-    issues_last = sorted(names, key=lambda name: name in ISSUES)
-    return list(dict.fromkeys(key for name in issues_last for key in share_keys(name)))
 
 
 def is_about_terms(names: Sequence[str], baseline: str) -> bool:

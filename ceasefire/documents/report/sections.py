@@ -93,15 +93,11 @@ class Endings(Section):
 
 def folder_result(stored: ResultsFolder) -> Result | None:
     """Return the result that a folder was made for; None for an unfinished sample, which allows no answer."""
-    if stored.study.kind == "talks":
-        from analysis.results.talks.study_results import TalksResults  # loads Mesa
-
-        return TalksResults.from_folder(stored)
     if stored.sampled:
         return None if stored.missing else SampledResults.from_folder(stored)
     if is_design(stored.folder) and not stored.missing:
         return DesignResult.from_folder(stored)
-    results = Results.from_folder(stored)
+    results: Results = stored.study.declaration.results_class().from_folder(stored)
     return stored_explanation(results) or stored_changes(results, partial=True) or results
 
 

@@ -90,6 +90,8 @@ def replay_request(
 
 def _parts(results: ExperimentResults) -> dict[bool, Results]:
     """Return the grids of cease-fires in a folder, by whether they have the change of a what-if."""
+    if not results.study.declaration.allows("events"):
+        return {}
     if isinstance(results, ChangeResults):
         return {False: results.results} | ({True: results.changed} if results.changed else {})
     return {False: results} if isinstance(results, Results) else {}

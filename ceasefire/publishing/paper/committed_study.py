@@ -194,7 +194,7 @@ class CommittedStudy(Results):
     ) -> Self:
         results = cls.__new__(cls)
         results._begin(study, None)
-        results.tables, results.table = dict(tables), next(iter(tables.values()))
+        results.tables, results.estimate_table = dict(tables), next(iter(tables.values()))
         results._counts, results.closed_forms = counts, closed_forms
         return results
 
