@@ -93,6 +93,8 @@ class Quantity:
         Whether the amount of a run is a sum of probabilities, and its denominator is fixed.
     zero_in
         The `Arm.scenario` of the arms in which it is zero by assumption.
+    needs_later_attempts
+        Whether it depends on more than the first attempt at talks. Otherwise a study simulates no later one.
     """
 
     key: str
@@ -125,6 +127,7 @@ class Quantity:
     events: Callable[[Arm], Floats] | None = None
     is_risk: bool = False
     zero_in: frozenset[Hashable] = frozenset()
+    needs_later_attempts: bool = False
 
     @property
     def name(self) -> str:

@@ -213,6 +213,11 @@ class ResultsFolder(OpenedFiles):
             self._read_baselines(*more) if more else self._baselines, self.study, self.groups
         )
 
+    @property
+    def run_count(self) -> int:
+        """The number of stored runs, apart from those of Ukraine alone."""
+        return sum(self.entries[name]["rows"] for name in self.shards_of(None))
+
     @cached_property
     def failed(self) -> int:
         """The number of failed runs."""

@@ -68,8 +68,6 @@ def run_study(
 
 def run_part(study: Study, execution: Execution, part: tuple[int, int], limited: bool) -> Path:
     """Store the runs of part K of N of a job array, and return their folder. `run_study` joins the parts."""
-    if study.kind == "talks":
-        raise BadInput("--part", "given", "a study of cease-fires")
     if study.is_what_if:
         raise BadInput("--part", "given", WITHOUT_WHAT_IF)
     _refuse_design(execution)
@@ -101,10 +99,6 @@ def _as_resumed(study: Study, execution: Execution) -> Study:
 
 
 def _job(study: Study, execution: Execution, limited: bool) -> Job[Any]:
-    if study.kind == "talks":
-        from ceasefire.api.talks import TalksSweep
-
-        return TalksSweep(study, execution)
     if study.is_what_if:
         from ceasefire.api.changes import WhatIf
 

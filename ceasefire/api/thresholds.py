@@ -13,6 +13,7 @@ from environment.errors import BadInput
 from environment.frameworks.framework import Framework
 from environment.frameworks.names import PLAN
 from environment.support.plain_values import plain_arguments
+from experiments.designs.asked_question import THRESHOLD
 from experiments.designs.study_model import HEADLINE_RUNS, Study
 from experiments.designs.targets import values_to_try
 
@@ -104,7 +105,7 @@ def threshold_study(
 ) -> Study:
     """Return the sweep that `threshold` runs for these arguments."""
     fields = {
-        "name": "threshold",
+        "name": THRESHOLD,
         "title": "The value at which a target is met",
         "framework": framework,
         "runs": HEADLINE_RUNS,

@@ -22,6 +22,8 @@ COMPARE, COMPARE_QUESTION = (
 )
 CHOICE, CHOICE_QUESTION = "choice", "How does the chosen option fare?"
 """The name and the question of the study that a design writes for its choice."""
+THRESHOLD = "threshold"
+"""The name of the study that `ceasefire.threshold` runs."""
 LONGEST_QUESTION = 4000
 
 
@@ -75,8 +77,8 @@ def _main_quantity(study: Study) -> str:
         return study.target.measured
     if study.quantity:
         return study.quantity
-    if study.kind == "talks":
-        return "agreement"
+    if study.declaration.default_quantity:
+        return study.declaration.default_words
     if len(study.outcomes) == 1 and study.outcomes[0] != "violence":
         return study.outcomes[0]
     return "violence" if study.sample else "survival"

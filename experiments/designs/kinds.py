@@ -7,16 +7,19 @@ The code of the talks and of the analysis is imported on demand, because it is s
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import partial
+from types import MappingProxyType
 from typing import Any
 
-from environment.errors import CeasefireError
+from environment.errors import BadInput, CeasefireError
 from environment.frameworks.names import OBSERVE_ONLY, PLAN
 from environment.support.spellings import CLASS_REFERENCE, class_name
+from environment.talks.packages import refuse_added
 from experiments.engines import ENGINES, custom_parties
 from experiments.settings import scenario as scenarios
 from experiments.settings.plain_names import DAYS, TALKS_DAYS
+from experiments.versioning.earlier_versions import version_number
 from packaging_support.names import load_module
 
 type Resolver = Callable[..., Any]
@@ -24,7 +27,37 @@ type Resolver = Callable[..., Any]
 type SettingsAlone = Callable[[Any, dict[str, Any]], dict[str, Any]]
 """Turns a resolved design point and its settings into the settings of its baseline of Ukraine alone."""
 
-NO_REPLAY = "the events of talks cannot be counted; `ceasefire talks --all` prints those of one negotiation"
+NO_REPLAY = (
+    "the events of talks cannot be counted, as talks are not replayed from a folder; "
+    "`ceasefire talks --all --replication N` prints those of one negotiation"
+)
+REFUSALS_OF_TALKS = MappingProxyType(
+    {
+        "why": (
+            "why cannot explain talks, because its switches concern cease-fires. To see which terms change, use "
+            "--quantity agreed_line or another issue. To explain a guarantee's effect on a signed cease-fire, use "
+            "--why on a comparison without a quantity of the talks"
+        ),
+        "events": NO_REPLAY,
+        "effects": (
+            "this analysis concerns relative reductions in the outcomes of cease-fires. For talks, use "
+            "estimate, differences or about(QUANTITY).main_effects()"
+        ),
+        "survival": (
+            "this analysis follows one cease-fire in each run, but talks may agree on none or on several. Use "
+            'about("agreement_survival") or about("lasting_agreement")'
+        ),
+        "--assumptions": (
+            "talks would value their packages again for each set of assumptions. Test one assumption with "
+            "--change, as in `ceasefire compare --change russia_position=flexible --quantity lasting_agreement`"
+        ),
+        "--precision": "it aims at the effect on violence. For talks, use --margin",
+        "--split": (
+            "the effect on talks cannot be split into deterrence and denial. "
+            "`ceasefire compare --split` splits the effect on a signed cease-fire"
+        ),
+    }
+)
 
 
 class StudyKind(ABC):
@@ -40,10 +73,24 @@ class StudyKind(ABC):
     """What a study asks about if it names no quantity, as in "How does ... depend on reliability?"."""
     default_quantity: str
     """The quantity of a study that names none; empty if it gets the usual answer on survival and its price."""
+    default_words: str
+    """How a stored question names the `default_quantity`."""
     horizon: str
     """The setting for which ``days`` stands."""
     engines: Mapping[str, str]
     """The ``module:function`` of each engine, by the name that users give it."""
+    engines_with_classes: tuple[str, ...]
+    """The names of the engines that can run a user's classes."""
+    has_attempts: bool
+    """Whether a run can have several attempts; see `experiments.designs.attempts`."""
+    runs_both_baselines: bool
+    """Whether a study runs Ukraine alone and monitoring only. Otherwise it runs the one that its answer uses."""
+    merges_baselines: bool
+    """Whether it is known which settings have no effect on a baseline; see `Study.merge_baselines`."""
+    further_incentives: tuple[str, ...]
+    """The levels of Russia's incentive to attack that ``--all`` adds."""
+    refusals: Mapping[str, str]
+    """The analyses and options that refuse this kind, each with the reason and the nearest question that works."""
     draws_parameter_sets: bool
     """Whether the runner draws the calibrated parameter sets. Talks draw them by a setting of their own."""
     reads_all_columns: bool
@@ -52,8 +99,6 @@ class StudyKind(ABC):
     """How far the numbers of two runs may differ, in absolute or relative terms, if they are to count as the same."""
     without_response: Callable[[Any], Any] | None
     """Derives monitoring only from a resolved design point. With None, it is the built-in framework observe-only."""
-    refusals: Mapping[str, str] = {}
-    """The analyses that these runs do not allow, each with the reason and the nearest question that works."""
 
     def allows(self, analysis: str) -> bool:
         """Return whether these runs allow an analysis: "why", "events", "effects" or "survival"."""
@@ -63,6 +108,21 @@ class StudyKind(ABC):
         """Raise `CeasefireError` unless these runs allow an analysis."""
         if not self.allows(analysis):
             raise CeasefireError(self.refusals[analysis])
+
+    def check_option(self, option: str) -> None:
+        """Raise `BadInput` unless this kind allows an option, such as ``--split``."""
+        if not self.allows(option):
+            raise BadInput(option, "given", f"a study of cease-fires, because {self.refusals[option]}")
+
+    def check_points(self, points: Iterable[Any]) -> None:  # noqa: B027 - a kind may have nothing to check
+        """Raise `BadInput` if resolved design points may not be simulated, although stored runs of them open."""
+
+    def prepare(self, points: Iterable[Any], runs: int, threads: int) -> None:  # noqa: B027 - as above
+        """Announce and do the slow work that some `runs` of resolved design points need before they start."""
+
+    def quantity_named(self, name: str, model_version: int | None) -> str:
+        """Return the name under which a study keeps a quantity; raise `BadInput` if this kind cannot have it."""
+        return name
 
     @abstractmethod
     def resolver(self, fixed_parameters: bool = True) -> Resolver:
@@ -109,9 +169,15 @@ class Ceasefires(StudyKind):
     noun = "cease-fires"
     run_noun = "cease-fire"
     subject = "cease-fire survival"
-    default_quantity = ""
+    default_quantity = default_words = ""
     horizon = DAYS
     engines = ENGINES
+    engines_with_classes = ("mesa",)
+    has_attempts = False
+    runs_both_baselines = True
+    merges_baselines = True
+    further_incentives = ("hardly", "strongly")
+    refusals = MappingProxyType({})
     draws_parameter_sets = True
     reads_all_columns = False
     tolerance = 0.0
@@ -169,26 +235,44 @@ class Talks(StudyKind):
     noun = "talks"
     run_noun = "negotiation"
     subject = "the outcome of the talks"
-    default_quantity = "agreed"
+    default_quantity, default_words = "agreed", "agreement"
     horizon = TALKS_DAYS
-    engines = {  # noqa: RUF012 - never changed
-        "compiled": "experiments.talks.engine:simulate",
-        "mesa": "experiments.talks.engine:simulate_mesa",
-    }
+    engines = MappingProxyType(
+        {"compiled": "experiments.talks.engine:simulate", "mesa": "experiments.talks.engine:simulate_mesa"}
+    )
+    engines_with_classes = ("compiled", "mesa")
+    has_attempts = True
+    runs_both_baselines = False
+    merges_baselines = False
+    further_incentives = ()
+    refusals = REFUSALS_OF_TALKS
     draws_parameter_sets = False
     reads_all_columns = True
     tolerance = 1e-10  # the last bit of a package value can depend on the machine that simulated it
     without_response = None
-    refusals = {  # noqa: RUF012 - never changed
-        "why": "why cannot explain talks, because its switches concern cease-fires. To see which terms change, use "
-        "--quantity agreed_line or another issue. To explain a guarantee's effect on a signed cease-fire, use --why on "
-        "a comparison without a quantity of the talks",
-        "events": NO_REPLAY,
-        "effects": "this analysis concerns relative reductions in the outcomes of cease-fires. For talks, use "
-        "estimate, differences or about(QUANTITY).main_effects()",
-        "survival": "this analysis follows one cease-fire in each run, but talks may agree on none or on several. Use "
-        'about("agreement_survival") or about("lasting_agreement")',
-    }
+
+    def check_points(self, points: Iterable[Any]) -> None:
+        """Raise `BadInput` if a package would override one of the user's settings."""
+        from experiments.talks.setting import refuse_package_settings
+
+        for setting in points:
+            refuse_package_settings(setting)
+
+    def prepare(self, points: Iterable[Any], runs: int, threads: int) -> None:
+        """Say how many valuations and negotiations are needed, and simulate the missing package values."""
+        from experiments.running.warmup import warm
+        from experiments.talks.valuations import value_packages
+
+        warm()
+        value_packages([*points], runs, threads)
+
+    def quantity_named(self, name: str, model_version: int | None) -> str:
+        """Return the key of a quantity of the talks, for which "survival" may stand."""
+        declared = load_module("analysis.estimation.talks_quantities")
+        key: str = declared.talks_quantity(name)
+        if key in declared.ISSUES:
+            refuse_added(version_number(model_version), "quantity", declared.ISSUES[key].name)
+        return key
 
     def resolver(self, fixed_parameters: bool = True) -> Resolver:
         """Return the resolver of talks."""

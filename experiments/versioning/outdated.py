@@ -126,5 +126,6 @@ def describe_study(study: Study) -> list[Any]:
     """
     kind = study.declaration
     grid = build_design(study.model_copy(update={"sample": None}), kind.resolver(), kind.without_response)
-    fields = study.model_dump(mode="json", exclude={*WORDING, "runs", "seed"}, exclude_defaults=True)
+    left_out = {*WORDING, "runs", "seed", "monitoring_only"}  # the groups show the baselines
+    fields = study.model_dump(mode="json", exclude=left_out, exclude_defaults=True)
     return [fields, [[group.arm, describe(group.scenario)] for group in grid.groups], study.grid()]

@@ -32,7 +32,7 @@ def original(tmp_path_factory):
     """Return a directory with a guarantee's file and a folder of invented talks."""
     with invented_model(), pytest.MonkeyPatch.context() as patch:
         patch.chdir(tmp_path_factory.mktemp("original"))
-        patch.setattr("ceasefire.api.talks.TalksSweep.store", lambda *_: None)  # the answer takes seconds
+        patch.setattr("ceasefire.api.running.Sweep.store", lambda *_: None)  # the answer takes seconds
         write_guarantee(50)
         run()
         yield Path.cwd()
@@ -53,7 +53,7 @@ def steps(original, tmp_path, monkeypatch):
         taken.append("runs")
         return run_rounds(*arguments, **options)
 
-    monkeypatch.setattr("ceasefire.api.talks._simulate_package_values", value)
+    monkeypatch.setattr("experiments.talks.valuations.value_packages", value)
     monkeypatch.setattr(sweep, "run_rounds", simulate)
     return taken
 
@@ -101,7 +101,7 @@ def test_an_interrupted_valuation_leaves_the_folder_as_it_was(steps, monkeypatch
         raise KeyboardInterrupt
 
     before = scan_ledger(FOLDER)
-    monkeypatch.setattr("ceasefire.api.talks._simulate_package_values", interrupt)
+    monkeypatch.setattr("experiments.talks.valuations.value_packages", interrupt)
     with pytest.raises(KeyboardInterrupt):
         run(runs=3)
     assert scan_ledger(FOLDER) == before and not is_locked(FOLDER)

@@ -162,5 +162,5 @@ def invented_model():
         )
         patch.setattr("ceasefire.api.changes.CANDIDATES", ASSUMPTIONS)
         patch.setattr("experiments.running.workers.load_ahead", lambda path: None)
-        patch.setattr("ceasefire.api.talks._simulate_package_values", lambda *arguments, **options: None)
+        patch.setattr("experiments.talks.valuations.value_packages", lambda *arguments, **options: None)
         yield
