@@ -171,7 +171,7 @@ class ChangeResults(ExperimentResults):
 
     @cached_property
     def _changed_results(self) -> Results:
-        return self.changed or Results(self.results.source.folder / CHANGED)
+        return self.changed or type(self.results)(self.results.source.folder / CHANGED)
 
     def typical(self, kind: str = "failure", point: int | None = None) -> TypicalFailure:
         """Replay a typical failure after the change. The attribute ``results`` has those before it.
@@ -426,12 +426,12 @@ class ChangeResults(ExperimentResults):
         return self._usual.basis_note(marks)
 
 
-def open_answer(folder: str | Path) -> Results | ChangeResults:
+def open_answer(folder: str | Path, results_class: type[Results] = Results) -> Results | ChangeResults:
     """Open the results that a folder was made for: its what-if if it has one, and otherwise its comparison or sweep."""
     place = user_path(folder, "folder")
     if not has_changes(place):
-        return Results(folder)
-    results = Results.from_folder(open_results(place, runs_alone=True))
+        return results_class(folder)
+    results = results_class.from_folder(open_results(place, runs_alone=True))
     return stored_changes(results) or results
 
 
@@ -446,7 +446,7 @@ def stored_changes(results: Results, partial: bool = False) -> ChangeResults | N
     if partial and not inspect_folder(folder / CHANGED).finished:
         notice(f"{folder / CHANGED} is unfinished, so the what-if is left out")
         return None
-    after = Results(folder / CHANGED)
+    after = type(results)(folder / CHANGED)
     if after.failed:
         raise RunFailed(
             f"{after.failed} runs with the changed settings failed. {first_failure(after.folder)}"
@@ -457,9 +457,9 @@ def stored_changes(results: Results, partial: bool = False) -> ChangeResults | N
         )
         return None
     changes = changes_of(results.study, after.study)
-    after.table.read_all_columns()
+    after.estimate_table.read_all_columns()
     varied = stored_assumptions(after.folder, Stages(results.study, after.study), results.estimate_table)
-    return ChangeResults(results, after.table, changes, changed=after, over_assumptions=varied)
+    return ChangeResults(results, after.estimate_table, changes, changed=after, over_assumptions=varied)
 
 
 def _belongs_to(changed_study: Study, results: Results) -> bool:

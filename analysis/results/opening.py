@@ -16,10 +16,9 @@ if TYPE_CHECKING:
     from analysis.results.changes import ChangeResults
     from analysis.results.sampled_results import SampledResults
     from analysis.results.study_results import Results
-    from analysis.results.talks.study_results import TalksResults
 
 
-def open_result(folder: str | Path) -> Results | ChangeResults | SampledResults | TalksResults:
+def open_result(folder: str | Path) -> Results | ChangeResults | SampledResults:
     """Verify a results folder and return its result, without writing to it or running its author's code."""
     place = user_path(folder, "folder")
     if is_design(place):
@@ -28,12 +27,8 @@ def open_result(folder: str | Path) -> Results | ChangeResults | SampledResults 
         study = stored_study(place)
     except (OSError, ValueError, CeasefireError):  # verifying the folder says what is wrong, and what to do
         study = None
-    if study and study.kind == "talks":
-        from analysis.results.talks.study_results import TalksResults  # loads Mesa
-
-        return TalksResults(place)
     if study and study.sample:
         from analysis.results.sampled_results import SampledResults  # loads Matplotlib
 
         return SampledResults(place)
-    return open_answer(place)
+    return open_answer(place, study.declaration.results_class()) if study else open_answer(place)

@@ -43,10 +43,13 @@ def _chooses_attempts(study: Study) -> bool:
 
 
 def unanswerable(study: Study, names: Iterable[str]) -> list[str]:
-    """Return those of some quantities that need more than a study's one attempt, and that it was not run for."""
-    if study.settings.get(ATTEMPTS) != 1:
-        return []
-    return [name for name in needing_later_attempts(study, names) if name not in study.named_quantities]
+    """Return those of some quantities that need more than a study's one attempt, unless it chose to ask so."""
+    is_deliberate = bool(needing_later_attempts(study, study.named_quantities))
+    return (
+        needing_later_attempts(study, names)
+        if study.settings.get(ATTEMPTS) == 1 and not is_deliberate
+        else []
+    )
 
 
 def with_attempts_of(stored: Study, study: Study, folder: Path) -> Study:

@@ -51,7 +51,7 @@ REFUSALS_OF_TALKS = MappingProxyType(
             "talks would value their packages again for each set of assumptions. Test one assumption with "
             "--change, as in `ceasefire compare --change russia_position=flexible --quantity lasting_agreement`"
         ),
-        "--precision": "it aims at the effect on violence. For talks, use --margin",
+        "--precision": "it aims at the effect on violence. Give talks a fixed number of runs, or use --margin",
         "--split": (
             "the effect on talks cannot be split into deterrence and denial. "
             "`ceasefire compare --split` splits the effect on a signed cease-fire"
@@ -81,6 +81,8 @@ class StudyKind(ABC):
     """The ``module:function`` of each engine, by the name that users give it."""
     engines_with_classes: tuple[str, ...]
     """The names of the engines that can run a user's classes."""
+    needs_preparation: bool
+    """Whether `prepare` must be called before the runs."""
     has_attempts: bool
     """Whether a run can have several attempts; see `experiments.designs.attempts`."""
     runs_both_baselines: bool
@@ -173,6 +175,7 @@ class Ceasefires(StudyKind):
     horizon = DAYS
     engines = ENGINES
     engines_with_classes = ("mesa",)
+    needs_preparation = False
     has_attempts = False
     runs_both_baselines = True
     merges_baselines = True
@@ -241,6 +244,7 @@ class Talks(StudyKind):
         {"compiled": "experiments.talks.engine:simulate", "mesa": "experiments.talks.engine:simulate_mesa"}
     )
     engines_with_classes = ("compiled", "mesa")
+    needs_preparation = True
     has_attempts = True
     runs_both_baselines = False
     merges_baselines = False
@@ -260,11 +264,7 @@ class Talks(StudyKind):
 
     def prepare(self, points: Iterable[Any], runs: int, threads: int) -> None:
         """Say how many valuations and negotiations are needed, and simulate the missing package values."""
-        from experiments.running.warmup import warm
-        from experiments.talks.valuations import value_packages
-
-        warm()
-        value_packages([*points], runs, threads)
+        load_module("experiments.talks.valuations").value_packages([*points], runs, threads)
 
     def quantity_named(self, name: str, model_version: int | None) -> str:
         """Return the key of a quantity of the talks, for which "survival" may stand."""

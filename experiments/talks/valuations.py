@@ -10,6 +10,7 @@ from typing import Any
 from environment.support.formatting import counted
 from experiments.running.activity import Activity, listening, working_on
 from experiments.running.progress import announce, bar
+from experiments.running.warmup import warm
 from experiments.talks.engine import worth_of
 from experiments.talks.setting import Setting
 from experiments.talks.worth import VALUING, Job, ProgressCallback
@@ -22,6 +23,7 @@ ATTEMPT_SECONDS = 0.17
 
 def value_packages(settings: Sequence[Setting], negotiations: int, threads: int) -> None:
     """Announce the whole job, and simulate the package values that are missing. Workers read them from the cache."""
+    warm()
     missing: dict[str, tuple[Setting, Job]] = {}
     valuations = 0
     origins = set()

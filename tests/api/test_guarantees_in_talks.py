@@ -13,7 +13,7 @@ from analysis.talks.guarantee_notes import THREE_EFFECTS
 from ceasefire.api.running import configured
 from ceasefire.api.sweeps import comparison
 from environment.errors import BadInput
-from experiments.designs.study import load_study, parse_study
+from experiments.designs.study import load_study
 from experiments.storage.old_formats import migrate_study
 from tests.support.command_line import ceasefire as command
 from tests.support.processes import await_that, environment, finish, kill_group, start
@@ -51,35 +51,17 @@ def test_a_comparison_of_guarantees_has_one_attempt_and_records_its_reference():
     }
 
 
-@pytest.mark.parametrize(
-    ("fields", "options", "attempts"),
-    [
-        ({}, {"quantity": LASTING}, 1),
-        ({"parameters": {"russia_position": ["firm", "flexible"]}}, {"quantity": LASTING}, 1),
-        ({}, {"quantity": LASTING, "also": ["agreed"]}, 1),
-        ({}, {"quantity": LASTING, "also": ["ever_agreed"]}, None),
-        ({}, {"quantity": "agreed"}, None),
-        ({"settings": {"talks.meetings": 3}}, {"quantity": LASTING}, 3),
-        ({"parameters": {"talks.meetings": [1, 3]}}, {"quantity": LASTING}, None),
-        ({"kind": "talks", "quantity": LASTING}, {}, None),
-    ],
-)
-def test_a_sweep_for_a_lasting_peace_has_only_the_attempts_that_it_needs(fields, options, attempts):
-    study = parse_study({"parameters": {"framework.tier_3.decision": ["lead", "each"]}, **fields}, "test")
-    assert configured(study, **options).settings.get("talks.meetings") == attempts
-
-
 @pytest.mark.long
 def test_one_attempt_gives_the_answer_of_several_and_each_resumes_the_other(tmp_path):
     sweep = partial(ceasefire.sweep, {"talks.pressure": [0, 0.4]}, settings=FLEXIBLE, runs=8, **QUIET)
     one = sweep(quantity=LASTING, out=tmp_path / "one")
-    sweep(out=tmp_path / "several")
+    sweep(quantity="ever_agreed", out=tmp_path / "several")
     several = sweep(quantity=LASTING, out=tmp_path / "several", resume=True)
     assert one.runs["trust"].isna().all() and several.runs["trust"].notna().any()  # only later talks have it
     pd.testing.assert_frame_equal(one.tidy(LASTING), several.tidy(LASTING))
     resumed = sweep(quantity="agreed", out=tmp_path / "one", resume=True)
     pd.testing.assert_frame_equal(resumed.tidy("agreed"), several.tidy("agreed"))
-    with pytest.raises(ceasefire.BadInput, match=r"talks\.meetings"):
+    with pytest.raises(ceasefire.BadInput, match="only the first attempt"):
         sweep(quantity="ever_agreed", out=tmp_path / "one", resume=True)
 
 
@@ -113,7 +95,7 @@ def test_one_table_compares_each_guarantee_with_ukraine_alone(compared):
 @pytest.mark.slow
 def test_the_table_is_the_mean_of_runs_csv_and_is_in_answer_csv(compared):
     runs = pd.read_csv(compared.folder / "runs.csv", encoding="utf-8-sig").groupby("case")
-    assert set(runs.groups) == {"monitoring only", "Ukraine alone", "the plan", "Our draft"}
+    assert set(runs.groups) == {"Ukraine alone", "the plan", "Our draft"}
     for case, signed, lasting, _, leaves, _ in compared.answer().rows:
         means = runs[["agreed", LASTING, "leaves_donetsk"]].mean().loc[case]
         assert [float(cell.rstrip("%")) for cell in (signed, lasting, leaves)] == pytest.approx(
@@ -122,13 +104,6 @@ def test_the_table_is_the_mean_of_runs_csv_and_is_in_answer_csv(compared):
     assert 0 < runs[LASTING].sum().sum() <= runs["agreed"].sum().sum()
     keys = {row.key for row in compared.answer().numbers()}
     assert {"agreed", LASTING, "leaves_donetsk", "talks_war_risk"} <= keys
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("baseline", ["monitoring-only", "ukraine-alone"])
-@pytest.mark.parametrize("quantity", ["talks_war_risk", "talks_ground_lost", "days_at_war", LASTING])
-def test_the_new_quantities_are_compared_with_either_baseline(compared, quantity, baseline):
-    assert compared.about(quantity, baseline=baseline).tidy()["estimate"].notna().all()
 
 
 @pytest.mark.slow

@@ -13,7 +13,6 @@ from analysis.estimation.vocabulary import vocabulary
 from analysis.results.talks.experiment import UNUSED_FRAMEWORK, _framework_warnings
 from analysis.talks.answer import setting_warnings
 from ceasefire.api.running import configured
-from ceasefire.api.talks import _has_needless_attempts, _simulate_package_values
 from environment.errors import CeasefireError, RunFailed
 from environment.talks.parameters import schema
 from experiments.designs.design import replay_in_python
@@ -27,6 +26,7 @@ from experiments.talks.earlier import shipped
 from experiments.talks.own_negotiator import CheckedNegotiator
 from experiments.talks.setting import resolve_talks
 from experiments.talks.unused import unused_because
+from experiments.talks.valuations import value_packages
 from tests.support.command_line import ceasefire as command
 from tests.support.negotiators import Boulware, Moody, Stubborn
 
@@ -36,6 +36,7 @@ SETTINGS = {
     "weight.russia.aims": 0,
     "talks.hypotheses": 8,
     "talks.truces": 1,
+    "talks.meetings": 4,
     "worth.runs": 16,
 }
 STRATEGIES = ["boulware", Boulware, Moody]
@@ -90,8 +91,12 @@ def test_no_name_of_the_talks_is_also_one_of_cease_fires():
 @pytest.mark.parametrize(
     ("words", "said"),
     [
-        ("compare plan --quantity agreed --assumptions", "use ceasefire sweep with --vary"),
-        ("compare plan --change talks.pressure=1", "talks.pressure: got"),
+        ("compare plan --quantity agreed --assumptions", "Test one assumption with --change"),
+        ("compare plan --change talks.pressure=1 --assumptions", "Test one assumption with --change"),
+        ("compare plan --change talks.presure=1", "did you mean 'talks.pressure'"),
+        ("compare plan --quantity agreed --change army=600k", "set table.army"),
+        ("compare plan --quantity agreed --precision 0.1", "use --margin"),
+        ("compare plan --quantity agreed --split", "cannot be split"),
         ("run --set talks.pressure=1", "need talks or sweep"),
         ("sweep --vary talks.presure=0,1", "did you mean 'talks.pressure'"),
         ("sweep --vary talks.pressure=0,1 --quantity cost", "a quantity of the talks: agreed"),
@@ -290,7 +295,7 @@ def test_an_unused_setting_is_explained_instead_of_listed_as_an_assumption(tourn
     unused = {"talks.pressure": 0, "talks.pressure_on_russia": 2}
     one = ceasefire.talks(settings=SETTINGS | unused, days=60, progress=False).answer()
     swept = ceasefire.TalksResults(tournament.folder)
-    swept._stored.study = swept.study.model_copy(update={"settings": swept.study.settings | unused})
+    swept.study = swept.study.model_copy(update={"settings": swept.study.settings | unused})
     exhibit = swept.answer()
     for answer in (one, exhibit):
         given, notes = " ".join(answer.given), " ".join(answer.notes)
@@ -313,39 +318,21 @@ def test_the_whole_job_is_announced_without_the_valuations_that_are_cached(capsy
     small = {"talks.on_the_table": "deployment", "table.deployment": "none", "worth.runs": 2}
     cases = [{"reliability": 0.1}, {"reliability": 0.9}, {"reliability": 0.9, "talks.pressure": 1}]
     settings = [resolve_talks(settings=small | case) for case in cases]
-    _simulate_package_values(settings, 1200, threads=1)
+    value_packages(settings, 1200, threads=1)
     said, simulated = capsys.readouterr().err.splitlines()[0], 2 * len([*tmp_path.rglob("*.npy")])
     assert (
         f"2 valuations of the packages ({simulated} simulated" in said and "then 1,200 negotiations" in said
     )
-    _simulate_package_values(settings, 1200, threads=1)
+    value_packages(settings, 1200, threads=1)
     announcement = capsys.readouterr().err
     assert "valuation" not in announcement and "package values are simulated" in announcement
 
 
 @pytest.mark.slow
 def test_a_sweep_of_round_reliabilities_announces_precomputed_values(capsys):
-    _simulate_package_values([resolve_talks(settings={"reliability": 0.1})], 100, threads=1)
+    value_packages([resolve_talks(settings={"reliability": 0.1})], 100, threads=1)
     announcement = capsys.readouterr().err
     assert "valuation" not in announcement and "package values are precomputed" in announcement
-
-
-@pytest.mark.parametrize(
-    ("fields", "expected"),
-    [
-        ({}, True),
-        ({"quantity": "gain_ukraine"}, True),
-        ({"quantity": "ever_agreed"}, False),
-        ({"quantity": "agreed", "answer": {"also": ["agreement_survival"]}}, False),
-        ({"settings": {"talks.meetings": 1}}, False),
-        ({"parameters": {"talks.meetings": [1, 3]}}, False),
-    ],
-)
-def test_one_meeting_is_suggested_only_for_questions_on_the_first_attempt(fields, expected):
-    study = parse_study(
-        {"name": "talks", "kind": "talks", "parameters": {"talks.pressure": [0, 1]}, **fields}, "test"
-    )
-    assert _has_needless_attempts(study, [resolve_talks(settings=study.settings)]) == expected
 
 
 @pytest.mark.parametrize(("is_probed", "progress"), [(False, True), (True, True), (False, False)])

@@ -154,6 +154,7 @@ scenario = "baseline"
 runs = 12
 seed = 5
 arms = ["full"]
+monitoring_only = true
 outcomes = ["violence", "days_at_war"]
 
 [settings]

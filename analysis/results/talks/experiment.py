@@ -85,7 +85,10 @@ class TalksWording(MainTable):
 
     def selection(self, name: object) -> Selection:
         """Return what the name of a quantity of the talks selects; raise `BadInput` for any other."""
-        return Selection(talks_quantity(str(name)))
+        key = talks_quantity(str(name))
+        assert isinstance(self.table, TalksTable)
+        self.table.check_simulated(key)
+        return Selection(key)
 
     def selections(
         self, names: Sequence[Any] = (), after: EstimateTable | None = None

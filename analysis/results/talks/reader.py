@@ -7,12 +7,13 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from analysis.answers.study_facts import TableLine
-from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE, EstimateTable, TalksTable
+from analysis.estimation.estimate_table import EstimateTable, TalksTable
 from analysis.estimation.event_counts import Count, Ratio
 from analysis.estimation.own_quantity import OwnQuantity
 from analysis.estimation.talks_quantities import AGREED, LASTING, TALKS_WAR_RISK, talks_quantity, with_options
 from analysis.results.reader import Reader
 from analysis.results.talks.experiment import TalksThreshold, TalksWording, set_horizons
+from analysis.results.talks.missing_runs import missing_runs
 from analysis.results.talks.run_table import talks_run_table
 from analysis.results.talks.terms_results import TermsResults, is_about_terms
 from analysis.storage.stored_tables import stored_talks
@@ -50,8 +51,10 @@ class TalksReader(Reader):
         return stored_talks(stored)[0]
 
     def complete(self, table: EstimateTable, study: Study, first_values: Mapping[str, Any]) -> None:
-        """Tell a new table what its runs do not show: the horizon of each design point."""
+        """Tell a new table what its runs do not show: the horizon of each design point, and what they lack."""
+        assert isinstance(table, TalksTable)
         set_horizons(table, study)
+        table.missing = missing_runs(study)
 
     def run_table(
         self,
@@ -81,9 +84,8 @@ class TalksReader(Reader):
             if isinstance(asked, list | tuple)
             else self.checked_quantity(asked)
         )
-        if question.baseline == UKRAINE_ALONE and not experiment.facts.study.ukraine_alone:
-            allowed = f'"{MONITORING_ONLY}", because these talks were run without {UKRAINE_ALONE}'
-            raise BadInput("baseline", question.baseline, allowed)
+        if reason := missing_runs(experiment.facts.study).get(question.baseline):
+            raise BadInput("baseline", question.baseline, f"a baseline that these runs allow; {reason}")
         return replace(question, quantity=checked)
 
     def answer_by(
