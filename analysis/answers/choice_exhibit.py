@@ -33,6 +33,9 @@ BELIEF = Note("Russia believes the terms, and any gain from them rests on that."
 CONSENT = "Whether Russia would consent to these terms is not modelled."
 VARIED = {"assumptions": "varied"}
 NOT_TRIED = "The choice was not tried under other assumptions."
+AT_DEFAULTS = (
+    "The choice holds at the default assumptions. Each other set would need the packages valued again."
+)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -283,7 +286,7 @@ class ChoiceAnswer:
         """Yield the terms that add nothing clear under other assumptions, and what knowing these would be worth."""
         if not self._over_sets:
             if self._choice is not None:
-                yield NOT_TRIED
+                yield AT_DEFAULTS if self.options.are_negotiated else NOT_TRIED
             return
         idle = [
             f"“{self._term(key)}”"
@@ -305,7 +308,9 @@ class ChoiceAnswer:
         """Return what the model assumes about a treaty's terms, if the options differ in any."""
         keys = {key for point in self.options.points for key in self.options.settings(point)}
         has_terms = any(key.partition(".")[0] in ("framework", "troops") for key in keys)
-        return [BELIEF, CONSENT] if has_terms and self._choice is not None else []
+        if not has_terms or self._choice is None:
+            return []
+        return [BELIEF] if self.options.are_negotiated else [BELIEF, CONSENT]
 
     def _method_note(self) -> Note:
         return Note(

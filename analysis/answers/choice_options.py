@@ -11,11 +11,13 @@ from analysis.answers.asking.experiment import Experiment
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.factorial import Factorial, Place
 from analysis.estimation.goal import Goal, Limit
+from analysis.estimation.talks_quantities import AGREED
 from analysis.estimation.verdicts import Difference
 from analysis.wording.number_format import NumberFormat
 from analysis.wording.setting_words import setting_label, setting_name, value_name
 from environment.frameworks.names import PLAN
 from environment.support.formatting import exact, listed
+from experiments.designs.attempts import without_implied_attempts
 from experiments.designs.option_studies import REFERENCE
 from experiments.storage.search_folder import Outcome
 
@@ -49,6 +51,11 @@ class ReportedOptions:
     def points(self) -> range:
         """All options."""
         return range(len(self._rows))
+
+    @property
+    def are_negotiated(self) -> bool:
+        """Whether the runs say if the sides sign."""
+        return AGREED in self._study.declaration.quantities()
 
     def columns(self, point: int) -> Mapping[str, object]:
         """Return the values that identify an option in exported tables."""
@@ -152,7 +159,11 @@ class ReportedOptions:
     def reference_name(self) -> str:
         """The reference in a sentence. It is called the plan only if it is that, and has too many terms to list."""
         study = self._study
-        is_plan = study.framework == PLAN and not study.settings and not self.settings(REFERENCE)
+        is_plan = (
+            study.framework == PLAN
+            and not without_implied_attempts(study).settings
+            and not self.settings(REFERENCE)
+        )
         return THE_PLAN if is_plan and self._has_many_terms else FIRST_OPTION
 
     def description(self, point: int) -> str:

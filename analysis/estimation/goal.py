@@ -15,9 +15,10 @@ from analysis.estimation.estimate_table import EstimateTable
 from analysis.estimation.estimates import Floats, Paired
 from analysis.estimation.vocabulary import Measure
 from environment.errors import BadInput
+from experiments.designs.kinds import CEASEFIRES, StudyKind
 
 QUANTITY, LIMIT = "--quantity", "--limit"
-USUAL_LIMITS = {"war_risk": 0.01}
+USUAL_LIMITS = CEASEFIRES.usual_choice.limits
 PREFIXES = {"max": 1, "min": -1}
 """What may precede a name and a colon. A limit is then a maximum or a minimum, and a quantity is made so."""
 OPTION, BLOCK = "option", "block"
@@ -47,19 +48,24 @@ class Goal:
 
     @classmethod
     def read(
-        cls, quantity: str, limits: Mapping[str, object], days: float, own_outcomes: Sequence[str] = ()
+        cls,
+        quantity: str,
+        limits: Mapping[str, object],
+        days: float,
+        own_outcomes: Sequence[str] = (),
+        kind: StudyKind = CEASEFIRES,
     ) -> Goal:
-        """Return the goal that a user states, or raise `BadInput`.
+        """Return the goal that a user states for a `kind` of study, or raise `BadInput`.
 
         >>> goal = Goal.read("survival", {"war_risk": "1%", "min:incursions": 2}, days=365)
         >>> [(limit.sign, limit.value) for limit in goal.limits]
         [(1, 0.01), (-1, 2.0)]
         """
-        improved, sign = _directed(QUANTITY, quantity, days, own_outcomes)
+        improved, sign = _directed(QUANTITY, quantity, days, own_outcomes, kind)
         taken = {improved.selection}
         read_limits = []
         for name, given in limits.items():
-            measure, direction = _directed(LIMIT, name, days, own_outcomes)
+            measure, direction = _directed(LIMIT, name, days, own_outcomes, kind)
             if measure.selection in taken:
                 allowed = f"one limit for each quantity other than {improved.name}, which is to be improved"
                 raise BadInput(LIMIT, f"{name}={given}", allowed)
@@ -94,11 +100,20 @@ class Goal:
         return Stage(np.asarray(options), estimates(self.measure, self.sign), risks)
 
 
-def _directed(field: str, text: object, days: float, own_outcomes: Sequence[str]) -> tuple[Measure, int]:
+def without_direction(text: object) -> str:
+    """Return the name of a quantity without any of the `PREFIXES`."""
+    return str(text).strip().rpartition(":")[2]
+
+
+def _directed(
+    field: str, text: object, days: float, own_outcomes: Sequence[str], kind: StudyKind
+) -> tuple[Measure, int]:
     """Return the quantity that a text names, and the sign that makes it a gain or, for a limit, a risk."""
     prefix, _, name = str(text).strip().rpartition(":")
     try:
-        measure = Measure.named(name, days=days, own_outcomes=own_outcomes)
+        measure = Measure.named(
+            kind.quantity_named(name, None), days=days, own_outcomes=[*own_outcomes, *kind.quantities()]
+        )
     except BadInput as fault:
         raise BadInput(field, name, fault.allowed, nearest=fault.nearest) from None
     check_has_contributions(field, measure)

@@ -26,11 +26,13 @@ from environment.errors import BadInput
 from environment.frameworks.framework import Framework, to_mapping
 from environment.support.platforms import shell_join
 from experiments.designs.option_studies import design_again, single_option
+from experiments.designs.study import Study
+from experiments.designs.study_model import NO_BASELINE
 from experiments.designs.toml_text import study_toml
 from experiments.storage.export_folder import ExportKind, export_to
 from experiments.storage.layout import SEARCH
 from experiments.storage.search_folder import OPTIONS, SearchFolder, assumptions_stage
-from experiments.sweep import scenario_at
+from experiments.sweep import design_of
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -85,8 +87,10 @@ class DesignResult(Results):
 
     @cached_property
     def _answer(self) -> ChoiceAnswer:
-        days = max(point.days for point in self.table.points.values())
-        goal = Goal.read(self._request.quantity, self._request.limits, days, self.own_outcomes)
+        days = max(point.days for point in self.estimate_table.points.values())
+        goal = Goal.read(
+            self._request.quantity, self._request.limits, days, self.own_outcomes, self.study.declaration
+        )
         over_sets = ChoiceOverSets(goal, self._set_runs, self._found.assumptions) if self._set_runs else None
         options = ReportedOptions(super()._experiment(), goal, self._found)
         has_enough_sets = over_sets and over_sets.sets >= FEWEST_SETS
@@ -105,12 +109,27 @@ class DesignResult(Results):
         choice = self._found.choice
         return None if choice is None else self._answer.options.settings(choice)
 
+    @cached_property
+    def _chosen_study(self) -> Study:
+        """The choice as a study. That of talks asks about the quantity that was improved."""
+        assert self._found.choice is not None
+        options = self._answer.options
+        study = single_option(self.study, self._found.choice)
+        return (
+            study.model_copy(update={"quantity": options.goal.measure.name})
+            if options.are_negotiated
+            else study
+        )
+
     @property
     def proposed(self) -> Framework | None:
-        """The clauses of the chosen option, without its other `settings`; None if no option is within the limits."""
+        """The clauses of the chosen option, without its other `settings`; None without a choice or a guarantee."""
         if self._found.choice is None:
             return None
-        chosen = scenario_at(self.study, self._found.choice).framework
+        [point] = design_of(self._chosen_study.model_copy(update={"comparison": NO_BASELINE})).scenarios
+        chosen: Framework | None = self.study.declaration.framework_of(point)
+        if chosen is None:
+            return None
         summary = f"The clauses that ceasefire design chose, starting from {chosen.name}."
         return chosen.replace(name="best", title="The chosen clauses", summary=summary)
 
@@ -123,7 +142,8 @@ class DesignResult(Results):
             advice.append(
                 Note(f"To study the choice, add --vary or --set to: {again}", topic=ADVICE, command=again)
             )
-            advice += self._talks_advice(again)
+            if not self._answer.options.are_negotiated:
+                advice += self._talks_advice(again)
         return replace(exhibit, advice=advice)
 
     def _talks_advice(self, again: str) -> list[Note]:
@@ -214,12 +234,12 @@ class DesignResult(Results):
 
     def choice_files(self) -> dict[str, bytes]:
         """Return the choice as a study and as a framework, by file name; empty if there is none."""
-        if self._found.choice is None or self.proposed is None:
+        if self._found.choice is None:
             return {}
-        return {
-            CHOICE_STUDY: study_toml(single_option(self.study, self._found.choice)).encode(),
-            BEST_FRAMEWORK: tomli_w.dumps(to_mapping(self.proposed)).encode(),
-        }
+        files = {CHOICE_STUDY: study_toml(self._chosen_study).encode()}
+        if self.proposed:
+            files[BEST_FRAMEWORK] = tomli_w.dumps(to_mapping(self.proposed)).encode()
+        return files
 
     def save(self, folder: str | Path) -> None:
         """Write ``choice.toml``, ``best.toml``, the tidy table ``design.csv`` and the chart into a folder.

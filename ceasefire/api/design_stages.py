@@ -25,7 +25,7 @@ from analysis.results.design_results import DesignResult
 from analysis.results.exports.answer_files import store_answer
 from analysis.results.study_results import Results
 from analysis.storage.assumption_runs import step_table
-from analysis.storage.results_folder import open_unchecked
+from analysis.storage.results_folder import ResultsFolder, open_unchecked
 from analysis.storage.stored_tables import first_failure
 from ceasefire.api.assumptions import announce_time
 from ceasefire.api.running import Execution, Sweep
@@ -33,18 +33,17 @@ from environment.errors import BadInput, RunFailed
 from environment.support.formatting import counted, listed
 from environment.support.user_files import user_path
 from experiments.designs.assumption_studies import PAIRS_PER_SET, with_baselines
-from experiments.designs.option_studies import REFERENCE, Options
+from experiments.designs.option_studies import REFERENCE, Options, with_attempts_for
 from experiments.designs.study import Study
 from experiments.designs.study_commands import DESIGN
 from experiments.designs.study_model import NO_BASELINE
 from experiments.running.progress import showing_progress
 from experiments.running.warmup import warm
-from experiments.settings.plain_names import DAYS
 from experiments.storage.folder import check_folder, has_search, is_design, is_ours, last_folder, store_files
 from experiments.storage.kept_runs import count_kept_runs, noting_kept_runs
 from experiments.storage.lock import FolderLock
 from experiments.storage.search_folder import Outcome, Request, SearchFolder, assumptions_stage
-from experiments.sweep import claimed_folder
+from experiments.sweep import checked_workers, claimed_folder
 from experiments.versioning.identity import SEMANTICS
 
 FEW_OPTIONS = 12
@@ -65,6 +64,7 @@ class Design:
         self._execution, self._stages, self._search_runs = execution, 0, 0
         with showing_progress(execution.progress):
             self._prepare(study, quantity, limits, draws)
+            study = self._options.study
             if execution.resume:
                 folder = user_path(execution.out, "--out") if execution.out else self._default_to_resume()
                 self._execution = replace(execution, out=folder)
@@ -73,14 +73,17 @@ class Design:
 
     def _prepare(self, study: Study, quantity: str, limits: Mapping[str, object], draws: int) -> None:
         self._options = Options(study)
-        design = self._options.design
-        days, *other_periods = sorted({float(scenario.values[DAYS]) for scenario in design.scenarios})
+        design, kind = self._options.design, study.declaration
+        days, *other_periods = sorted({float(scenario.values[kind.horizon]) for scenario in design.scenarios})
         if other_periods:
             periods = listed([f"{each:g}" for each in (days, *other_periods)])
             raise BadInput(
                 "days", periods, "one period for all options, because a shorter one would win by itself"
             )
-        self._goal = Goal.read(quantity, limits, days, design.own_outcomes)
+        self._goal = Goal.read(quantity, limits, days, design.own_outcomes, kind)
+        asked = with_attempts_for(study, [measure.name for measure in self._goal.measures])
+        if asked != study:
+            self._options = Options(asked)
         self._request = Request(
             quantity=quantity,
             limits={name: limit.value for name, limit in zip(limits, self._goal.limits, strict=True)},
@@ -124,8 +127,7 @@ class Design:
             self._announce(folder)
             selection = search(np.array(self._options.numbers), self._simulate, self._options.study.runs)
             reported, outcome = self._to_report(selection)
-            needs_alone = any(measure.needs_ukraine_alone for measure in self._goal.measures)
-            study = self._options.study_of(reported, ukraine_alone=needs_alone or None)
+            study = self._options.study_of(reported, **self._baselines)
             with self._sweep(study, folder).simulating() as fresh:
                 _refuse_failed(folder, fresh.failed)
                 if self._request.draws and outcome.choice is not None:
@@ -136,18 +138,32 @@ class Design:
                 store_answer(folder, result, self._execution.figures)
         return result
 
+    @property
+    def _baselines(self) -> dict[str, bool | None]:
+        """The fields that give the reported options their baselines. Talks run none, as the answer uses none."""
+        if not self._options.study.declaration.runs_both_baselines:
+            return {"ukraine_alone": False, "monitoring_only": False}
+        return {"ukraine_alone": any(measure.needs_ukraine_alone for measure in self._goal.measures) or None}
+
     def _announce(self, folder: Path) -> None:
-        """Say how many runs are left at most, and how long they take."""
+        """Say how many runs are left at most, and how long they take, and do any slow work that they need."""
         study, count = self._options.study, len(self._options.numbers)
         reported = min(count, max(FEW_OPTIONS, 2 + MOST_STEPS + len(study.varied()) + MOST_CLOSE))
         under_assumptions = min(count, 2 + MOST_RIVALS) * self._request.draws * PAIRS_PER_SET
-        most = most_search_runs(count, study.runs) + (reported + 2) * study.runs + under_assumptions
-        if self._execution.progress and not self._folder.has_outcome():
-            left, design = most - count_kept_runs(folder), self._options.design
+        baselines = 2 if study.declaration.runs_both_baselines else 0
+        most = most_search_runs(count, study.runs) + (reported + baselines) * study.runs + under_assumptions
+        left, design, execution = most - count_kept_runs(folder), self._options.design, self._execution
+        if self._folder.has_outcome():
+            left = reported * study.runs
+        elif execution.progress:
             note = f"choosing among {counted(count, 'option')} takes up to {left:,} runs"
-            if not self._execution.cluster:
+            if not execution.cluster:
                 warm()  # the forecast times the compiled model
-            announce_time(note, [*design.shards()], left, self._execution, bool(design.own_classes))
+            in_python = bool(design.own_classes) or not design.points[0].recipe.is_of_model
+            announce_time(note, [*design.shards()], left, execution, in_python)
+        study.declaration.prepare(
+            design.scenarios, left, checked_workers(execution.workers, execution.cluster)
+        )
 
     def _to_report(self, selection: Selection) -> tuple[list[int], Outcome]:
         """Return the options that are run afresh, and the outcome of the search in terms of their places."""
@@ -176,7 +192,7 @@ class Design:
         """Run the choice, the reference and the first rivals that seem within the limits on the same sets."""
         assert outcome.choice is not None
         points = range(len(reported))
-        seem_within = self._goal.stage(self._rows(fresh.table, points)).seem_within()
+        seem_within = self._goal.stage(self._rows(fresh.estimate_table, points)).seem_within()
         compared = [*dict.fromkeys([outcome.choice, REFERENCE])]
         rivals = [point for point in points if point in seem_within and point not in compared]
         tested = [*compared, *rivals[:MOST_RIVALS]]
@@ -199,13 +215,21 @@ class Design:
             step = with_baselines(step) if self._goal.needs_baselines else step
             stored = open_unchecked(self._sweep(step, self._folder.path / name).simulate())
             _refuse_failed(stored.folder, stored.failed)
-            table = step_table(stored, self._goal.measures, self._options.design.own_outcomes)
+            table = self._step_table(stored)
             self._folder.store_stage(name, self._rows(table, options, by_point=bool(study.sample)))
         self._folder.remove_sweep(name)
         return self._folder.stage(name)
 
     def _sweep(self, study: Study, folder: Path) -> Sweep:
-        return Sweep(study, replace(self._execution, out=folder, resume=True, is_default=False))
+        sweep = Sweep(study, replace(self._execution, out=folder, resume=True, is_default=False))
+        sweep.is_prepared = True  # all options were prepared at the start
+        return sweep
+
+    def _step_table(self, stored: ResultsFolder) -> EstimateTable:
+        """Return the estimates of a stage's sweep, reading as few columns as its kind allows."""
+        if stored.study.declaration.reads_all_columns:
+            return Results.from_folder(stored).estimate_table
+        return step_table(stored, self._goal.measures, self._options.design.own_outcomes)
 
     def _rows(self, table: EstimateTable, options: Sequence[int], by_point: bool = False) -> pd.DataFrame:
         """Return a row for each run, with its option, its block and its contributions. A set is a block `by_point`."""

@@ -10,7 +10,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import partial
 from types import MappingProxyType
-from typing import Any
+from typing import Any, NamedTuple
 
 from environment.errors import BadInput, CeasefireError
 from environment.frameworks.names import OBSERVE_ONLY, PLAN
@@ -60,6 +60,14 @@ REFUSALS_OF_TALKS = MappingProxyType(
 )
 
 
+class UsualChoice(NamedTuple):
+    """What ``design`` improves, within which limits and with how many runs of a finalist, unless the user says."""
+
+    quantity: str
+    limits: Mapping[str, float]
+    runs: int
+
+
 class StudyKind(ABC):
     """What the runner, the storage and the answers need to know about one kind of study."""
 
@@ -75,6 +83,8 @@ class StudyKind(ABC):
     """The quantity of a study that names none; empty if it gets the usual answer on survival and its price."""
     default_words: str
     """How a stored question names the `default_quantity`."""
+    usual_choice: UsualChoice
+    """The defaults of ``design``."""
     horizon: str
     """The setting for which ``days`` stands."""
     engines: Mapping[str, str]
@@ -121,6 +131,10 @@ class StudyKind(ABC):
 
     def prepare(self, points: Iterable[Any], runs: int, threads: int) -> None:  # noqa: B027 - as above
         """Announce and do the slow work that some `runs` of resolved design points need before they start."""
+
+    def framework_of(self, point: Any) -> Any:
+        """Return the `Framework` that a resolved design point gives; None if it gives none."""
+        return point.framework
 
     def quantity_named(self, name: str, model_version: int | None) -> str:
         """Return the name under which a study keeps a quantity; raise `BadInput` if this kind cannot have it."""
@@ -172,6 +186,7 @@ class Ceasefires(StudyKind):
     run_noun = "cease-fire"
     subject = "cease-fire survival"
     default_quantity = default_words = ""
+    usual_choice = UsualChoice("survival", {"war_risk": 0.01}, runs=2000)
     horizon = DAYS
     engines = ENGINES
     engines_with_classes = ("mesa",)
@@ -239,6 +254,7 @@ class Talks(StudyKind):
     run_noun = "negotiation"
     subject = "the outcome of the talks"
     default_quantity, default_words = "agreed", "agreement"
+    usual_choice = UsualChoice("lasting_agreement", {"talks_war_risk": 0.01}, runs=400)
     horizon = TALKS_DAYS
     engines = MappingProxyType(
         {"compiled": "experiments.talks.engine:simulate", "mesa": "experiments.talks.engine:simulate_mesa"}
@@ -265,6 +281,10 @@ class Talks(StudyKind):
     def prepare(self, points: Iterable[Any], runs: int, threads: int) -> None:
         """Say how many valuations and negotiations are needed, and simulate the missing package values."""
         load_module("experiments.talks.valuations").value_packages([*points], runs, threads)
+
+    def framework_of(self, point: Any) -> Any:
+        """Return the guarantee that is settled before the talks; None if it is negotiated, or if there is none."""
+        return point.guarantee and point.guarantee.framework
 
     def quantity_named(self, name: str, model_version: int | None) -> str:
         """Return the key of a quantity of the talks, for which "survival" may stand."""

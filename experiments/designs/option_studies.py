@@ -9,6 +9,7 @@ from environment.errors import BadInput
 from environment.support.platforms import shell_join
 from experiments.designs.asked_question import CHOICE, CHOICE_QUESTION
 from experiments.designs.assumption_studies import SEED_OFFSET, studies_over_sets
+from experiments.designs.attempts import with_needed_attempts
 from experiments.designs.study import Study, default_question, load_study, parse_study, shipped_studies
 from experiments.designs.study_commands import DESIGN, as_options
 from experiments.designs.study_model import LARGEST_SEED, NO_BASELINE, Figure
@@ -24,14 +25,13 @@ REFERENCE = 0
 def study_of_options(study: Study) -> Study:
     """Return a study without what only its own answer needs; raise `BadInput` if its points are no options."""
     obstacles = {
-        "is about talks": study.kind == "talks",
         "has a sample": study.sample,
         "has a target": study.target,
         "is a what-if": study.is_what_if,
     }
     for obstacle, applies in obstacles.items():
         if applies:
-            allowed = f"a study of cease-fires that lists its options; this one {obstacle}"
+            allowed = f"a study that lists its options; this one {obstacle}"
             raise BadInput("study", study.name, allowed)
     unused = {"quantity", "answer", "precision", "incentive_runs", "ukraine_alone"}
     usual: dict[str, Any] = {
@@ -44,12 +44,19 @@ def study_of_options(study: Study) -> Study:
     return study.model_copy(update={**dict.fromkeys(unused), **usual, "figure": Figure()})
 
 
+def with_attempts_for(study: Study, quantities: Iterable[str]) -> Study:
+    """Return a study of options with the attempts at talks that the quantities of a goal need."""
+    asking = with_needed_attempts(study.model_copy(update={"outcomes": tuple(quantities)}))
+    return asking.model_copy(update={"outcomes": study.outcomes})
+
+
 class Options:
     """The distinct scenarios of a study. An option is the number of the first design point that has its scenario."""
 
     def __init__(self, study: Study) -> None:
         self.study, self._rows = study, study.rows()
         self.design = design_of(study.model_copy(update={"comparison": NO_BASELINE}))
+        study.declaration.check_points(self.design.scenarios)
         first_points: dict[str, int] = {}
         self._by_values = {
             tuple(point.values.values()): first_points.setdefault(point.recipe.digest, point.index)
@@ -86,7 +93,7 @@ class Options:
 def single_option(study: Study, point: int) -> Study:
     """Return a study of one design point that has its values as settings, so that other settings can be varied."""
     framework, settings = study.settings_at(study.row(point))
-    kept = {"scenario", "days", "runs", "seed", "fixed_parameters", "files"}
+    kept = {"kind", "first_attempt_only", "scenario", "days", "runs", "seed", "fixed_parameters", "files"}
     fields = study.model_dump(include=kept, exclude_none=True, mode="json")
     fields |= {"name": CHOICE, "question": CHOICE_QUESTION}
     return parse_study(fields | {"frameworks": [framework], "settings": settings}, study.name)

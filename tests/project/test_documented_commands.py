@@ -67,7 +67,7 @@ def run_small(words: list[str]) -> None:
         # The default horizon has precomputed package values, and is long enough for talks to agree.
         options = ["--runs", "4", "--workers", "1"]
     elif "lasting_agreement" in words:
-        options = ["--set", "worth.runs=2", "--runs", "2", "--workers", "1"]
+        options = ["--set", "worth.runs=2", "--runs", "40" if words[0] == "design" else "2", "--workers", "1"]
     elif words[0] == "sweep" and "agreed" in words:
         options = ["--days", "60", "--set", "worth.runs=2", "--runs", "2", "--workers", "1"]
     if {"--change", "--assumptions"} <= set(words):
