@@ -17,8 +17,6 @@ from experiments.designs.study_commands import command_in_folder, command_with_r
 
 SIZES = (200, 400, 1000, 2000, 4000, 10_000, 20_000)
 """The numbers of runs that can be advised."""
-MOST_RUNS = {"ceasefire": 20_000, "talks": 2000}
-"""The largest practical number of runs of each case, by kind of study. Either takes minutes."""
 USUAL_QUANTITY = "survival"
 
 
@@ -38,7 +36,7 @@ def advice_notes(
     if facts.study.sample or facts.is_pooled:
         return [Note("To decide, repeat the study with a larger sample.", topic=ADVICE)]
     runs = min(len(point.arms[OWN]) for point in facts.table.points.values())
-    most_runs = MOST_RUNS[facts.study.kind]
+    most_runs = facts.most_runs
     multiples = [size / runs for size in SIZES if runs < size <= most_runs]
     multiple = deciding_multiple(difference, small.size, multiples)
     is_forecast = math.isfinite(multiple) and not math.isnan(difference.low)

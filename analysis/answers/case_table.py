@@ -13,8 +13,6 @@ from analysis.estimation.factorial import Effect, Factorial, Place
 from analysis.estimation.reported import NOTHING, Estimate
 from analysis.estimation.verdicts import Difference
 
-GUARANTEE_KEYS = {"framework", "talks.given_framework"}
-
 
 class TableCase(NamedTuple):
     """A design point or, if it has an `arm`, one of its baselines."""
@@ -55,15 +53,15 @@ class CaseTable:
         """Return the baselines with which a design point can be compared, the nearest first."""
         if self._asked_baseline:
             return [self._asked_baseline]
-        if self._facts.study.kind == "talks":
-            return self._arms_of_talks(place)
+        if not self._facts.shows_all_baselines:
+            return self._nearest_arm_at(place)
         arms = [arm for arm, levels in self.factorial.baselines.items() if levels[place].is_known]
         if MONITORING_ONLY in arms and not self._has_partners(place):
             return [arm for arm in arms if arm != UKRAINE_ALONE]
         return arms
 
-    def _arms_of_talks(self, place: Place) -> list[str]:
-        """Return the nearest baseline that talks were run with. Unlike a count, a chance of 0 is worth showing."""
+    def _nearest_arm_at(self, place: Place) -> list[str]:
+        """Return the nearest baseline that was run, in a list. Unlike a count, a chance of 0 is worth showing."""
         selection = self.factorial.measure.selection
         if selection.baseline or selection.arm:
             return []
@@ -73,12 +71,13 @@ class CaseTable:
     @cached_property
     def compares_guarantees(self) -> bool:
         """Whether these are talks that differ only in their guarantee, and so share their runs of Ukraine alone."""
-        if self._facts.study.kind != "talks" or len(self._factors) != 1:
+        if len(self._factors) != 1:
             return False
         [factor], study = self._factors, self._facts.study
         keys = {key for bundle in study.named.get(factor.key, {}).values() for key in bundle} or {factor.key}
-        has_reference = self.arms_at(self.start) == [UKRAINE_ALONE] and not factor.has_reference
-        return bool(keys & GUARANTEE_KEYS) and has_reference and self.factorial.shares_baseline(UKRAINE_ALONE)
+        if not keys & self._facts.guarantee_keys or factor.has_reference:
+            return False
+        return self.arms_at(self.start) == [UKRAINE_ALONE] and self.factorial.shares_baseline(UKRAINE_ALONE)
 
     def _has_partners(self, place: Place) -> bool:
         cell = self.factorial.layout.cells[place]
@@ -135,9 +134,15 @@ class CaseTable:
         return Difference(change, factorial.small_amount([self.start]))
 
     def over_baseline(self, case: TableCase, arm: str) -> Difference:
-        """Return a case minus a baseline at the same design point."""
+        """Return a case minus a baseline at the same design point, as one of the `baseline_comparisons`."""
         gain = self.factorial.selecting(arm=case.arm or self.factorial.measure.selection.arm, baseline=arm)
-        return Difference(gain.estimate(case.place), gain.small_amount([case.place]))
+        change = gain.estimate(case.place).corrected(self.baseline_comparisons)
+        return Difference(change, gain.small_amount([case.place]))
+
+    @property
+    def baseline_comparisons(self) -> int:
+        """The number of design points that the table compares with a baseline: all, if that is the `reference`."""
+        return len(self.factorial.known) if self.reference.arm else 1
 
     def comparisons(self, place: Place) -> int:
         """Return the number of comparisons for which the difference of a design point from the `start` is widened.

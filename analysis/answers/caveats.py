@@ -2,29 +2,32 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
 from analysis.answers.short_period import short_period_notes
-from analysis.answers.without_effect import effective_keys, scenarios_of, unused_factors, with_changes
+from analysis.answers.without_effect import (
+    effective_cases,
+    effective_keys,
+    scenarios_of,
+    with_changes,
+)
 from analysis.wording.lead_states import lead_notes
 from analysis.wording.limits import POSTPONED_WAR, deployment_assumptions, scenario_warnings
 from analysis.wording.notes import Note
 from analysis.wording.rests_on import CaseSettings, cases_rest_on, labelled
 from environment.engine.what_ifs import SCHEDULE
 from environment.errors import BadInput
-from environment.parameters import defaults
 from experiments.designs.sampling import OVER_SETS
 from experiments.designs.study import Study
 from experiments.settings.scenario import Scenario
 from experiments.settings.table import CLAUSE, key_of
 from experiments.settings.what_if_keys import label_in, schedule_key, unscheduled
-from experiments.versioning.earlier_versions import version_defaults
 
 
 def study_warnings(study: Study, *changes: Mapping[str, Any]) -> list[str]:
-    """Return the warnings about the scenarios of a study of cease-fires, before and after any changes."""
-    scenarios = _scenarios(study, changes)
+    """Return the warnings about the scenarios of a study, before and after any changes."""
+    scenarios = _before_and_after(scenarios_of, study, changes)
     if not scenarios:
         return []
     warnings = scenario_warnings(*scenarios)
@@ -40,23 +43,22 @@ def study_caveats(study: Study, *changes: Mapping[str, Any]) -> list[str]:
 
 def study_assumptions(study: Study, *changes: Mapping[str, Any]) -> list[Note]:
     """Return the assumptions behind the settings that a study, or any changes to it, set or vary."""
-    if study.kind == "talks":
-        keys = {key for row in study.grid() for key in study.settings_at(row)[1]} - unused_factors(
-            study
-        ).keys()
-        values = version_defaults(study.model_version(), defaults())
-        return cases_rest_on([CaseSettings({*map(key_of, keys)}, values)])
     drawn = study.sampled_points()[0].keys() if study.sample and study.sample.method in OVER_SETS else ()
-    return scenario_assumptions(*_scenarios(study, changes), ignored=drawn)
+    cases = _before_and_after(effective_cases, study, changes)
+    return _assumptions([(scenario, keys.difference(drawn)) for scenario, keys in cases])
 
 
-def scenario_assumptions(*scenarios: Scenario, ignored: Collection[str] = ()) -> list[Note]:
+def scenario_assumptions(*scenarios: Scenario) -> list[Note]:
     """Return the assumptions behind the user's settings in some scenarios, and behind their differing clauses."""
+    return _assumptions([(scenario, effective_keys(scenario)) for scenario in scenarios])
+
+
+def _assumptions(scenarios_with_keys: Sequence[tuple[Scenario, set[str]]]) -> list[Note]:
+    scenarios = [scenario for scenario, _ in scenarios_with_keys]
     given: set[str] = set()
     clauses = _differing_clauses(scenarios)
     cases = []
-    for scenario in scenarios:
-        keys = effective_keys(scenario).difference(ignored)
+    for scenario, keys in scenarios_with_keys:
         given |= keys
         known_keys = {_as_known(key_of(key), scenario) for key in keys}
         cases.append(CaseSettings(known_keys | clauses, scenario.values))
@@ -79,12 +81,12 @@ def _differing_clauses(scenarios: Sequence[Scenario]) -> set[str]:
     return keys
 
 
-def _scenarios(study: Study, changes: Sequence[Mapping[str, Any]]) -> list[Scenario]:
-    """Return the scenarios of a study of cease-fires, before and after any changes; none for talks."""
-    if study.kind != "ceasefire":
-        return []
+def _before_and_after[Case](
+    cases_of: Callable[[Study], Iterable[Case]], study: Study, changes: Sequence[Mapping[str, Any]]
+) -> list[Case]:
+    """Return the cases of a study, and those after each of some changes."""
     studies = [study, *(with_changes(study, change) for change in changes)]
     try:
-        return [scenario for each in studies for scenario in scenarios_of(each)]
+        return [case for each in studies for case in cases_of(each)]
     except (BadInput, OSError):  # a stored study may have settings that this release no longer knows
         return []

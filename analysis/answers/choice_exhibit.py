@@ -11,7 +11,7 @@ from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_notes import exhibit_of
 from analysis.answers.exhibit_table import Column, ExhibitTable, Row
 from analysis.answers.number_rows import PERCENT, Case, NumberRow
-from analysis.answers.other_outcomes import CasePair, OtherOutcomes
+from analysis.answers.other_outcomes import CasePair, other_outcomes
 from analysis.answers.patterns import Pattern, change_line
 from analysis.estimation.choice import FINALISTS
 from analysis.estimation.choice_over_sets import ChoiceOverSets
@@ -334,7 +334,7 @@ class ChoiceAnswer:
         if self._choice == REFERENCE:
             return lines
         pair = CasePair([options.places[REFERENCE]], [options.places[self._choice]])
-        return [*lines, *OtherOutcomes(options.experiment, self._goal.measures, [pair]).lines()]
+        return [*lines, *other_outcomes(options.experiment, self._goal.measures, [pair]).lines()]
 
     def number_rows(self) -> Iterator[NumberRow]:
         """Yield the numbers of ``answer.csv``."""

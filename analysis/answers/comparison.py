@@ -14,14 +14,17 @@ from analysis.answers.case_table import CaseTable, TableCase
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_notes import exhibit_of
 from analysis.answers.exhibit_table import ExhibitTable, Row, StackedTable
-from analysis.answers.other_outcomes import CasePair, OtherOutcomes, has_other_outcomes, largest_movements
+from analysis.answers.other_outcomes import (
+    CasePair,
+    OtherOutcomes,
+    has_other_outcomes,
+    largest_movements,
+    other_outcomes,
+)
 from analysis.answers.patterns import AVERAGED, Pattern, change_line
 from analysis.answers.stated_effects import MOST_LINES, stated_effects
-from analysis.answers.talks_outcomes import HEADS, talks_columns
-from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.factorial import Effect, Factor, Factorial, Place, evenly_chosen
 from analysis.estimation.quantities import RELATIVE_QUANTITIES
-from analysis.estimation.quantity_names import PROCEDURES
 from analysis.estimation.talks_quantities import LASTING
 from analysis.estimation.verdicts import Difference
 from analysis.wording.notes import COST_NOTE, Note, Rank
@@ -31,8 +34,6 @@ from environment.support.formatting import listed
 
 MOST_ROWS = 40
 """The most design points in a table. A note says how to get the others."""
-RESPONSE, GUARANTEE = "the response", "the guarantee"
-"""The setting whose values are a baseline and a framework, for cease-fires and for talks."""
 WHICH_GUARANTEE = "Which guarantee gives a peace that is signed and lasts?"
 RATES = "Rates count only while a cease-fire lasts."
 
@@ -159,7 +160,7 @@ class Comparison:
         """Return the line on the change from the nearest baseline to the framework, at one design point."""
         arm = self.cases.arms_at(place)[0]
         return change_line(
-            setting=self._response,
+            setting=self._facts.response_noun,
             values=(arm, self._measure.selection.arm or self.cases.quoted_subject(place)),
             quantity=self.factorial.selecting(arm="").measure.noun,
             levels=(TableCase(place, arm).level(self.factorial).value, self.factorial.known[place]),
@@ -192,8 +193,8 @@ class Comparison:
                 sentences.append(Pattern.ASSUMED.line(value=factor.name(factor.reported), level=assumed))
             sentences.append(self._turn_sentence(effect))
         if self._is_baseline_worth_stating:
-            [baseline, *_] = self.factorial.selecting(arm=self._nearest_arm).known.values()
-            sentences.append(Pattern.BASELINE.line(case=self._nearest_arm, level=level(baseline)))
+            [baseline, *_] = self.factorial.selecting(arm=self._facts.nearest_baseline).known.values()
+            sentences.append(Pattern.BASELINE.line(case=self._facts.nearest_baseline, level=level(baseline)))
         return [sentence for sentence in sentences if sentence]
 
     def _turn_sentence(self, effect: Effect) -> str:
@@ -206,28 +207,14 @@ class Comparison:
         return pattern.line(value=value, level=self.numbers.with_unit(extreme))
 
     @property
-    def _is_talks(self) -> bool:
-        return self._facts.study.kind == "talks"
-
-    @property
-    def _response(self) -> str:
-        return GUARANTEE if self._is_talks else RESPONSE
-
-    @property
-    def _nearest_arm(self) -> str:
-        """Ukraine alone, unless these are talks that were run without it."""
-        lacks_it = self._is_talks and not self._facts.study.ukraine_alone
-        return MONITORING_ONLY if lacks_it else UKRAINE_ALONE
-
-    @property
     def _is_baseline_worth_stating(self) -> bool:
         """Whether the nearest baseline has one level for all cases, which means the same as theirs."""
-        arm, quantity = self._nearest_arm, self._measure.quantity
+        arm, quantity = self._facts.nearest_baseline, self._measure.quantity
         if self.cases.reference.arm or arm not in self.cases.arms_at(self.cases.start):
             return False
-        is_comparable = (self._measure.better or self._is_talks) and quantity.key not in PROCEDURES
+        is_comparable = self._facts.is_comparable(self._measure)
         levels = {self.numbers.level(level) for level in self.factorial.selecting(arm=arm).known.values()}
-        return bool(is_comparable) and not quantity.selected_by and len(levels) == 1
+        return is_comparable and not quantity.selected_by and len(levels) == 1
 
     @cached_property
     def _shared(self) -> SharedAgreements | None:
@@ -271,33 +258,31 @@ class Comparison:
     def table(self) -> ExhibitTable:
         """The table. If it has no differences, its levels have an interval instead."""
         cases = [*self._shown_points, *self.cases.baselines]
-        if self._is_talks and self.cases.reference.arm:
+        if not self._facts.shows_all_baselines and self.cases.reference.arm:
             cases.sort(key=lambda case: case != self.cases.reference)
         table = ExhibitTable(
             case_head=", ".join(factor.heading for factor in self._factors) or "case",
             level_head=self._measure.label if self._measure.unit == "%" else self._measure.axis,
             numbers=self.numbers,
             cases=[self._row(case) for case in cases],
-            further=self.others.columns(cases),
             has_ranges=self._facts.shows_sets,
         )
-        if self._is_talks:
-            table = self._with_outcomes_of_talks(table, cases)
+        table = self.others.added_to(table, cases)
         if len(self.factorial.known) > 1 or self.cases.baselines:
             return table
         return replace(table, only_level=self.factorial.estimates[self.cases.start])
-
-    def _with_outcomes_of_talks(self, table: ExhibitTable, cases: Sequence[TableCase]) -> ExhibitTable:
-        selection = self._measure.selection
-        asked = "" if selection.baseline else selection.key
-        leading, further = talks_columns(self._experiment, asked, cases)
-        return replace(table, level_head=HEADS.get(asked, table.level_head), leading=leading, further=further)
 
     @cached_property
     def pairs(self) -> list[CasePair]:
         """The pairs of cases that the result compares and, with one factor, each other row with the reference."""
         if arm := self.cases.reference.arm:
-            return [CasePair([place], [place], baseline=arm) for place in self._stated_places]
+            comparisons = self.cases.baseline_comparisons
+            names = {
+                case.place: self.cases.label(case) if self._factors else "" for case in self.cases.points
+            }
+            return [
+                CasePair([place], [place], names[place], comparisons, arm) for place in self.factorial.known
+            ]
         pairs = [CasePair.of(effect, self._where(effect)) for effect in self.effects]
         if len(self._factors) == 1 and self.effects:
             effect = self.effects[0]
@@ -332,7 +317,7 @@ class Comparison:
     @cached_property
     def others(self) -> OtherOutcomes:
         """The other outcomes."""
-        return OtherOutcomes(self._experiment, [self._measure], [*self.pairs, *self.baseline_pairs])
+        return other_outcomes(self._experiment, [self._measure], [*self.pairs, *self.baseline_pairs])
 
     @cached_property
     def also(self) -> list[str]:
@@ -370,7 +355,7 @@ class Comparison:
     def _riskless_notes(self) -> list[str]:
         """Return a note on a framework whose risk of direct war is not estimated, because nobody is asked to fight."""
         facts = self._facts
-        if facts.study.kind != "ceasefire" or facts.changes:
+        if facts.changes:
             return []
         points = [cell.point for cell in self.factorial.layout.cells.values()]
         subjects = dict.fromkeys(facts.subject(point) for point in points if facts.excludes_combat(point))
@@ -379,13 +364,9 @@ class Comparison:
     def moved_baseline_lines(self) -> list[str]:
         """Return a line on each clear change that the varied settings make in the nearest baseline too."""
         selection = self._measure.selection
-        if (
-            selection.arm
-            or self.cases.reference.arm
-            or not (self._is_talks or has_other_outcomes(self._experiment))
-        ):
+        if selection.arm or self.cases.reference.arm or not has_other_outcomes(self._experiment):
             return []
-        arm = selection.baseline or self._nearest_arm
+        arm = selection.baseline or self._facts.nearest_baseline
         levels = self.factorial.selecting(key=self._measure.quantity.key, baseline="", arm="")
         baseline = levels.selecting(arm=arm)
         varies_settings = any(factor.key != "framework" for factor in self._factors)
@@ -401,7 +382,7 @@ class Comparison:
     def by_factors(self) -> str:
         """The end of the title: ", by" and the settings that vary, and the several changes of a what-if."""
         if self.cases.reference.arm:
-            return f", by {self._response}"
+            return f", by {self._facts.response_noun}"
         nouns, condition = [factor.noun for factor in self._factors], ""
         if (
             self._factors
@@ -441,7 +422,7 @@ def joint_exhibit(experiment: Experiment, parts: Sequence[Comparison]) -> Exhibi
     """Return one exhibit about several quantities: the first line on each, and the rows of each in turn."""
     measures = [part.factorial.measure for part in parts]
     pairs = [pair for part in parts for pair in (*part.pairs, *part.baseline_pairs)]
-    others = OtherOutcomes(experiment, measures, pairs, has_columns=False)
+    others = other_outcomes(experiment, measures, pairs, has_columns=False)
     nouns = listed([part.asked.measure.noun for part in parts])
     exhibit = exhibit_of(
         experiment,

@@ -10,6 +10,7 @@ from analysis.answers.asking.experiment import Experiment
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_table import Bracket, ExhibitTable, StackedTable
 from analysis.answers.other_outcomes import has_other_outcomes
+from analysis.answers.stated_effects import MOST_LINES
 from analysis.answers.study_facts import ASSUMPTION_SETS
 from analysis.answers.study_notes import StudyNotes
 from analysis.answers.without_effect import as_simulated
@@ -19,7 +20,7 @@ from analysis.estimation.quantities import WAR
 from analysis.estimation.reported import FEWEST_RUNS_WITH_EVENTS, Estimate
 from analysis.estimation.verdicts import is_change
 from analysis.estimation.vocabulary import describe_horizon
-from analysis.wording.notes import ADVICE, WAR_YEAR, Note, Rank, quantity_notes, unit_notes
+from analysis.wording.notes import ADVICE, WAR_YEAR, Note, Rank, quantity_notes, ranked, unit_notes
 from analysis.wording.phrases import capital, few_runs
 from analysis.wording.setting_words import (
     exact_value_note,
@@ -65,15 +66,20 @@ def exhibit_of(
     results: Sequence[str],
     table: ExhibitTable | StackedTable,
     also: Sequence[str] = (),
+    shows_terms: bool = False,
 ) -> Exhibit:
-    """Return an exhibit about some quantities, with every note that they and the experiment need."""
+    """Return an exhibit about some quantities, with every note that they and the experiment need.
+
+    The result ends with what all deals give up, unless the exhibit already `shows_terms`.
+    """
     facts = experiment.facts
+    closing_sentence = "" if shows_terms else facts.closing_sentence(experiment.layout)
     is_of_baseline = all(factorial.measure.selection.arm for factorial in factorials) and factorials
     varies_all = facts.sets == ASSUMPTION_SETS
     size = facts.size if facts.calibrated else facts.size_and_basis
     exhibit = Exhibit(
         question=question,
-        results=results,
+        results=_with_last_sentence(results, closing_sentence),
         heads=table.heads,
         rows=table.rows,
         also=also,
@@ -84,6 +90,15 @@ def exhibit_of(
     if has_other_outcomes(experiment):  # some of them are yearly
         notes += [note.with_rank(Rank.CAVEAT) for note in facts.risk_notes]
     return exhibit.with_notes([*notes, *method_notes(experiment, *factorials)])
+
+
+def _with_last_sentence(results: Sequence[str], sentence: str) -> Sequence[str]:
+    """Return the lines of a result with one more sentence, which shares the last line if there is no room."""
+    if not (results and sentence):
+        return results
+    if len(results) < MOST_LINES:
+        return [*results, sentence]
+    return [*results[:-1], f"{results[-1]} {sentence}"]
 
 
 def given_lines(experiment: Experiment) -> list[str]:
@@ -132,7 +147,8 @@ def answer_notes(experiment: Experiment, *factorials: Factorial) -> list[str]:
         notes += _missing_data_notes(experiment, factorial)
         notes += rate_notes(experiment, factorial)
         notes.append(_periods_note(factorial))
-    notes += facts.notes_about(*(factorial.measure.quantity.key for factorial in factorials))
+    on_settings = facts.notes_about(*(factorial.measure.quantity.key for factorial in factorials))
+    notes += ranked([*on_settings, *facts.notes_on_runs(experiment.layout)])
     notes += experiment.notes
     notes += [exact_value_note(key, values) for key, values in facts.placed_values.items()]
     notes += [note.with_rank(Rank.CAVEAT) for note in facts.unit_definitions if note == WAR_YEAR]
@@ -246,6 +262,5 @@ def method_notes(experiment: Experiment, *factorials: Factorial) -> list[Note]:
     """Return all definitions, and how survival and risks are estimated."""
     facts = experiment.facts
     notes = [*definition_notes(experiment, *factorials), *facts.factor_definitions]
-    if facts.study.kind == "ceasefire":
-        notes += [*facts.survival_notes, *facts.risk_notes]
+    notes += [*facts.survival_notes, *facts.risk_notes]
     return [note.with_rank(Rank.METHOD) for note in notes]

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from functools import cached_property
 from statistics import fmean
 from typing import NamedTuple, Protocol
 
 from analysis.answers.asking.experiment import Experiment
-from analysis.answers.exhibit_table import Column
+from analysis.answers.exhibit_table import Column, ExhibitTable
 from analysis.answers.number_rows import NumberRow, change_rows, level_rows
 from analysis.estimation.factorial import Effect, Factorial, Place
 from analysis.estimation.quantities import RISKS
@@ -114,7 +115,8 @@ def largest_movements(factorial: Factorial, pairs: Sequence[CasePair]) -> list[M
 class OtherOutcomes:
     """The main outcomes of cease-fires, apart from the `asked` ones, between some `pairs` of cases.
 
-    There are none for talks, for a part of the runs, or for a quantity of a baseline.
+    There are none for a part of the runs, or for a quantity of a baseline. `other_outcomes` chooses between this class
+    and that of talks.
     """
 
     def __init__(
@@ -127,7 +129,7 @@ class OtherOutcomes:
         self._experiment = experiment
         self._pairs = pairs
         self._has_columns = has_columns
-        self._risk = risk_name(experiment)
+        self._risk = _risk_name(experiment)
         self._applies = has_other_outcomes(experiment) and not all(each.selection.arm for each in asked)
         self._asked_levels = [each for each in asked if not (each.selection.baseline or each.selection.arm)]
         self._asked_keys = {each.quantity.key for each in self._asked_levels}
@@ -135,10 +137,18 @@ class OtherOutcomes:
         if self._asked_keys.intersection(RISKS):
             self._asked_keys.update(RISKS)
 
+    def _names(self) -> Sequence[str]:
+        return (SURVIVAL, self._risk, ATTACKS, *KINDS, VIOLENCE)
+
+    @classmethod
+    def exported(cls, experiment: Experiment) -> Sequence[str]:
+        """Return the names of the outcomes that ``answer.csv`` lists."""
+        return (SURVIVAL, ATTACKS, LESSER_VIOLATIONS, VIOLENCE, _risk_name(experiment), *KINDS)
+
     @cached_property
     def _outcomes(self) -> dict[str, Factorial]:
         """Each outcome that the runs have, the gravest first."""
-        names = (SURVIVAL, self._risk, ATTACKS, *KINDS, VIOLENCE) if self._applies else ()
+        names = self._names() if self._applies else ()
         factorials = {name: self._experiment.factorial(name) for name in names}
         return {
             name: each
@@ -186,6 +196,10 @@ class OtherOutcomes:
             levels = [case.level(factorial).value for case in cases]
             columns.append(Column.of_levels(head, factorial.measure.unit, levels))
         return columns
+
+    def added_to(self, table: ExhibitTable, cases: Sequence[HasLevel]) -> ExhibitTable:
+        """Return the table of the asked quantity in some cases, with the `columns`."""
+        return replace(table, further=self.columns(cases))
 
     @property
     def shows_cost(self) -> bool:
@@ -251,20 +265,29 @@ class OtherOutcomes:
         return ""
 
 
+def other_outcomes(
+    experiment: Experiment, asked: Sequence[Measure], pairs: Sequence[CasePair], has_columns: bool = True
+) -> OtherOutcomes:
+    """Return the `OtherOutcomes` of an experiment's kind of study."""
+    outcomes: OtherOutcomes = experiment.facts.study.declaration.other_outcomes()(
+        experiment, asked, pairs, has_columns
+    )
+    return outcomes
+
+
 def has_other_outcomes(experiment: Experiment) -> bool:
-    """Return whether an experiment is about whole cease-fires."""
-    is_partial = experiment.same_days or experiment.layout.wanted
-    return experiment.facts.study.kind == "ceasefire" and not is_partial
+    """Return whether an experiment is about whole runs."""
+    return not (experiment.same_days or experiment.layout.wanted)
 
 
-def risk_name(experiment: Experiment) -> str:
+def _risk_name(experiment: Experiment) -> str:
     """Return the risk of direct war that an experiment's answers state: that of the whole period, beyond a year."""
     return WHOLE_RISK if experiment.facts.risk_period else YEARLY_RISK
 
 
 def outcome_rows(experiment: Experiment) -> Iterator[NumberRow]:
     """Yield the levels and the changes of every outcome that can accompany an answer."""
-    for name in (SURVIVAL, ATTACKS, LESSER_VIOLATIONS, VIOLENCE, risk_name(experiment), *KINDS):
+    for name in experiment.facts.study.declaration.other_outcomes().exported(experiment):
         factorial = experiment.factorial(name)
         yield from level_rows(factorial)
         yield from change_rows(factorial)

@@ -51,6 +51,9 @@ class Pattern(Enum):
     )
     CHOICE = "With {limits}, the best of {options} is {choice}."
     NO_CHOICE = "With {limits}, none of {options} is shown to qualify."
+    EVERY_DEAL = (
+        "In {deals}, Ukraine gives up the rest of Donetsk oblast, by ceding it or by withdrawing from it."
+    )
 
     def line(self, **gaps: str) -> str:
         """Return the sentence with its gaps filled.

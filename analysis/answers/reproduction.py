@@ -234,6 +234,12 @@ def parameter_keys(settings: Iterable[str]) -> set[str]:
     return {key for name in settings for key in parameters_of(name)}
 
 
+def recorded_parameters(provenance: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the parameters of the first cease-fire that a provenance describes. Talks record it within their own."""
+    first_scenario = provenance.get("first_scenario") or {}
+    return first_scenario.get("ceasefire", first_scenario).get("parameters") or {}
+
+
 def _untouched_parameters(
     study: Study, provenance: Mapping[str, Any], change: Mapping[str, Any]
 ) -> dict[str, Any]:
@@ -246,8 +252,7 @@ def _untouched_parameters(
     scaled_prefixes = tuple(
         name.removeprefix("scale.") for name in setting_names if name.startswith("scale.")
     )
-    first_scenario = provenance.get("first_scenario") or {}
-    parameters = first_scenario.get("parameters") or {}
+    parameters = recorded_parameters(provenance)
     return {
         key: value
         for key, value in parameters.items()
@@ -257,7 +262,7 @@ def _untouched_parameters(
 
 def _main_assumptions(study: Study, provenance: Mapping[str, Any], change: Mapping[str, Any]) -> str:
     """Return a sentence on the recorded reliability and arrival time, leaving out what a study sets or varies."""
-    if study.sample or study.kind == "talks" or study.scenario != "baseline":
+    if study.sample or study.scenario != "baseline":
         return ""
     parameters = _untouched_parameters(study, provenance, change)
     assumptions = []

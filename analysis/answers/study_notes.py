@@ -16,6 +16,7 @@ from analysis.estimation.estimate_table import (
 )
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import FEWEST_RUNS, FEWEST_SETS
+from analysis.estimation.factorial import Layout
 from analysis.estimation.quantity_text import UNMEANT
 from analysis.estimation.residuals import has_residuals
 from analysis.wording.labels import (
@@ -192,6 +193,14 @@ class StudyNotes(StudyFacts):
         values = {key: [settings[key]] for key in self.compared(settings)} | self.placed_values
         exact_values = definitions(exact_value_note(key, each) for key, each in values.items())
         return [*exact_values, *unit_notes(label_of(key).unit for key in keys)]
+
+    def notes_on_runs(self, layout: Layout) -> list[Note]:
+        """Return the notes that follow from what happens in the runs of some cases."""
+        return []
+
+    def closing_sentence(self, layout: Layout) -> str:
+        """Return a sentence with which every result about some cases ends; empty if there is none."""
+        return ""
 
     def notes_on_quantity(self, key: str) -> list[Note]:
         """Return the assumptions behind a quantity."""

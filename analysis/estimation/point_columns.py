@@ -50,6 +50,13 @@ def plain_text(value: object) -> str:
     return str(value)
 
 
+def case_cells(study: Study, values: Mapping[str, Any]) -> list[str]:
+    """Return the values of a design point as cells. A framework has its name, and never the path of its file."""
+    return [
+        cell(study.own_name(str(value)) if key == "framework" else value) for key, value in values.items()
+    ]
+
+
 def place_cells(values: Mapping[str, Any]) -> dict[str, str]:
     """Return the internal parameter columns of a row, given its parameter values; one empty cell if there are none."""
     return {AT + key: cell(value) for key, value in values.items()} or {AT: ""}
@@ -101,7 +108,8 @@ def joined(table: pd.DataFrame) -> pd.DataFrame:
 def with_parameters(table: pd.DataFrame, study: Study) -> pd.DataFrame:
     """Return a table in its public form, with an additional column for each swept parameter.
 
-    The new columns are named by key and keep numbers numeric. They are empty in baseline rows.
+    The new columns are named by key and keep numbers numeric. They are empty in baseline rows. A framework has its
+    name, and never the path of its file.
 
     Parameters
     ----------
@@ -109,16 +117,15 @@ def with_parameters(table: pd.DataFrame, study: Study) -> pd.DataFrame:
         Identifies design points by parameter values, by ``point`` (and ``other``), or by ``arm``.
     """
     table, columns = joined(table), study.columns()
-    texts = (
-        [cell(study.own_name(str(value)) if key == "framework" else value) for key, value in row.items()]
-        for row, _ in columns
-    )
+    texts = (case_cells(study, row) for row, _ in columns)
     names = {join.join(row): point for point, row in enumerate(texts) for join in (JOIN, ", ")}
     if "point" in table and not {"parameter", "value"} <= {*table}:
         points = {begin: table[key] for begin, key in (("", "point"), (OTHER, "other")) if key in table}
     else:
         points = {"": table["value" if "value" in table else "arm"].map(names)}
     values = pd.DataFrame([full for _, full in columns])
+    if study.files and "framework" in values:
+        values["framework"] = values["framework"].map(study.own_name)
     more = [
         values.reindex(numbers).set_axis(table.index).add_prefix(begin)
         for begin, numbers in points.items()

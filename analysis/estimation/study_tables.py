@@ -21,7 +21,7 @@ from analysis.estimation.estimate_table import (
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import has_quantity
 from analysis.estimation.outcome_estimates import OutcomeEstimates, improvement_sign
-from analysis.estimation.point_columns import cell, place_cells
+from analysis.estimation.point_columns import case_cells, place_cells
 from analysis.estimation.quantities import (
     ATTACKS,
     COMMITMENTS_KEPT,
@@ -181,7 +181,7 @@ COLUMNS = (
 
 def differences_view(outcomes: Sequence[OutcomeEstimates], study: Study) -> pd.DataFrame:
     """Return one row for each pair of design points and each outcome: the first point minus the second."""
-    labels = [", ".join(map(cell, row.values())) for row in study.rows()]
+    labels = [", ".join(case_cells(study, row)) for row in study.rows()]
     points = outcomes[0].table.points
     pairs = pairwise(points) if len(points) > MOST_COMPARED else combinations(points, 2)
     rows = []

@@ -110,6 +110,10 @@ class ExperimentResults(Result):
         reader: Reader = self.study.declaration.reader()
         return reader
 
+    def further_answers(self) -> list[str]:
+        """Return the texts on further quantities that ``--all`` adds, for the same cases as the answer."""
+        return self._reader.further_answers(self._experiment())
+
     def memo_entry(self) -> MemoEntry:
         """Return what a memo takes from this result, with the limits of its kind of study."""
         return super().memo_entry()._replace(limits=self._reader.limits or self.limits)

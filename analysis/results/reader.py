@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from types import MappingProxyType
 from typing import TYPE_CHECKING, Any
 
 from analysis.answers.main_table import MainTable
@@ -20,6 +21,7 @@ if TYPE_CHECKING:
 
     from analysis.answers.asking.experiment import Experiment
     from analysis.answers.study_facts import StudyFacts
+    from analysis.estimation.quantity_types import Quantity
     from analysis.results.quantity_results import QuantityResults
     from analysis.results.question import Answering, Asked, QuantityQuestion
     from experiments.designs.study import Study
@@ -35,6 +37,16 @@ class Reader:
     """The quantity of the answer if a study names none."""
     compared_quantities: Sequence[str] = DIFFERENCES
     """The quantities whose differences between design points are listed by default."""
+    listed_quantities: Mapping[str, Quantity] = MappingProxyType({})
+    """The quantities that a menu offers, if they are not those of `analysis.estimation.quantity_names`."""
+    report_questions: Mapping[str, str | Sequence[str]] = MappingProxyType(
+        {
+            "contribution": "contribution",
+            "effect": "violence_prevented_share",
+            "endings": ["collapse_risk", "renunciation_risk", "war_risk_to_horizon"],
+        }
+    )
+    """The sections of a report that follow a folder's own answer, each with the quantities that it is about."""
     limits = ""
     """What a memo says about the limits of these results, if the usual text does not fit."""
 
@@ -74,6 +86,10 @@ class Reader:
     ) -> QuantityResults:
         """Return the answer of `answering`, unless this kind of runs has its own for the quantities."""
         return answering(experiment, quantities, baseline)
+
+    def further_answers(self, experiment: Experiment) -> list[str]:
+        """Return the texts on further quantities that ``--all`` adds, for the same cases as the answer."""
+        return []
 
     def further_tables(self, facts: MainTable, runs: pd.DataFrame) -> list[str]:
         """Return the text tables with which ``--all`` begins."""

@@ -16,7 +16,7 @@ from analysis.answers.asking.replayed import Sources
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.main_table import MainTable
 from analysis.answers.ranking import Ranking
-from analysis.answers.reproduction import Reproduction
+from analysis.answers.reproduction import Reproduction, recorded_parameters
 from analysis.answers.study_facts import ASSUMPTION_SETS, CALIBRATED_SETS, TableLine
 from analysis.answers.threshold_search import ThresholdSearch
 from analysis.answers.tidy import factors, unpacked
@@ -388,7 +388,7 @@ class Results(ExperimentResults):
 
     @property
     def _first_values(self) -> Mapping[str, Any]:
-        return (self._provenance.get("first_scenario") or {}).get("parameters") or {}
+        return recorded_parameters(self._provenance)
 
     @property
     def _days(self) -> float | None:

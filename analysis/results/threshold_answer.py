@@ -17,7 +17,7 @@ from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_notes import exhibit_of
 from analysis.answers.exhibit_table import ExhibitTable, Row
 from analysis.answers.number_rows import PERCENT, NumberRow, compared_rows, level_rows
-from analysis.answers.other_outcomes import CasePair, HasLevel, OtherOutcomes, outcome_rows
+from analysis.answers.other_outcomes import CasePair, HasLevel, OtherOutcomes, other_outcomes, outcome_rows
 from analysis.answers.patterns import Pattern
 from analysis.answers.threshold_search import ThresholdSearch
 from analysis.estimation.factorial import Factorial, Place
@@ -197,7 +197,7 @@ class ThresholdAnswer:
         """Return the exhibit."""
         search, measure = self.search, self.search.measure
         rows = [*self._tested_rows(), *self._target_rows(), *self._baseline_rows()]
-        others = OtherOutcomes(self._experiment, [measure], self._pairs())
+        others = other_outcomes(self._experiment, [measure], self._pairs())
         table = ExhibitTable(
             case_head=search.first_heading,
             level_head=measure.label if measure.unit == "%" else measure.axis,

@@ -17,6 +17,7 @@ from environment.talks.packages import (
     RedLine,
     red_lines,
 )
+from environment.talks.parameters import schema
 from environment.talks.sentences import option_label
 from experiments.settings.scenario import partner_tiers
 from experiments.talks.guarantee import fitting_options, has_troops, tiers_of_troops
@@ -26,7 +27,9 @@ THREE_EFFECTS = (
     "Three terms make a cease-fire last by assumption: the settlement first, phased relief from sanctions, and a "
     "joint commission."
 )
-WITHOUT_EFFECTS = Note(f"To switch those three effects off, add --set {ASSUMED_EFFECTS}=0.", topic=ADVICE)
+WITHOUT_EFFECTS = Note(
+    f"To switch off the effects of the three terms, add --set {ASSUMED_EFFECTS}=0.", topic=ADVICE
+)
 
 
 class NamedTalks(NamedTuple):
@@ -122,16 +125,36 @@ def emptied_tier_notes(case: NamedTalks) -> Iterator[Note]:
 
 
 def stake_notes(cases: Sequence[NamedTalks]) -> Iterator[Note]:
-    """Yield a note for each option of the talks whose direct value some guarantees borrow."""
-    borrowers: dict[str, dict[str, None]] = {}
+    """Yield the notes on each option of the talks whose direct value some guarantees borrow."""
+    borrowers: dict[tuple[str, tuple[str, ...]], dict[str, None]] = {}
     for setting, name in cases:
         if (guarantee := setting.guarantee) and guarantee.is_own and guarantee.has_partners:
-            borrowers.setdefault(guarantee.option, {})[name] = None
-    for option, names in borrowers.items():
-        lender = option_label("guarantee", option)
-        yield basis(
-            f"Apart from the cease-fire that follows, each party values {listed([*names])} like {lender}."
-        )
+            given = tuple(party for party in PARTIES if _is_stake_given(setting, guarantee.option, party))
+            borrowers.setdefault((guarantee.option, given), {})[name] = None
+    opening = "Apart from the cease-fire that follows"
+    for (option, given), names in borrowers.items():
+        lender, guarantees = option_label("guarantee", option), listed([*names])
+        if not given:
+            yield basis(f"{opening}, each party values {guarantees} like {lender}.")
+            key = _stake_key(option, PARTIES[RUSSIA])
+            yield Note(
+                f"To give {guarantees} another value, set {key}, or that key for another party.", topic=ADVICE
+            )
+            continue
+        parties = listed(["the US" if party == "US" else party for party in given])
+        others = f", and that of {lender} for the other parties" if len(given) < len(PARTIES) else ""
+        yield basis(f"{opening}, the value of {guarantees} is the given one for {parties}{others}.")
+
+
+def _stake_key(option: str, party: str) -> str:
+    return f"stakes.guarantee.{option}.{party.lower()}"
+
+
+def _is_stake_given(setting: Setting, option: str, party: str) -> bool:
+    """Return whether the user has set a party's stake in a guarantee. Without uncertainty, every stake is fixed."""
+    key = _stake_key(option, party)
+    is_fixed_by_user = key in setting.fixed and setting.values["talks.uncertainty"] != "none"
+    return is_fixed_by_user or setting.values[key] != schema()[key].value
 
 
 def clause_notes(case: NamedTalks) -> Iterator[str]:

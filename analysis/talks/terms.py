@@ -2,25 +2,34 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from functools import cached_property
 from typing import NamedTuple
 
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.asking.shared_agreements import PointPair, SharedAgreements
-from analysis.estimation.factorial import Effect, Factorial, moved
-from analysis.estimation.talks_quantities import AGREED, NO_DEAL, option_key
+from analysis.estimation.factorial import Effect, Factorial, Place, moved
+from analysis.estimation.talks_quantities import AGREED, NO_DEAL, option_key, option_quantity
 from analysis.talks.answer import standalone_label
+from analysis.talks.guarantee_notes import NamedTalks
+from environment.support.formatting import listed
 from environment.talks.packages import PARTIES, RUSSIA, UKRAINE, Issue, Option, issues_in, refuse_added
 from experiments.versioning.earlier_versions import version_number
 
+GUARANTEE = "guarantee"
+
 
 class OptionShare(NamedTuple):
-    """An option of an issue, with the share of all talks that agree on it. Without an option, it is "no deal"."""
+    """An option of an issue, with the share of all talks that agree on it. Without an option, it is "no deal".
+
+    An option `is_renamed` if its label is that of a given guarantee which takes its place.
+    """
 
     issue: Issue
     option: Option | None
     factorial: Factorial
+    is_renamed: bool = False
 
     @property
     def label(self) -> str:
@@ -54,10 +63,13 @@ class Terms:
     """The shares of the options of some `asked` issues at each design point, and their paired changes.
 
     Each point is compared with the first level of each factor, or only of the study's reference. Nothing is averaged
-    over factors, so that every change is between the same talks.
+    over factors, so that every change is between the same talks. `talks` has those of each design point, if known.
     """
 
-    def __init__(self, experiment: Experiment, asked: Sequence[Issue]) -> None:
+    def __init__(
+        self, experiment: Experiment, asked: Sequence[Issue], talks: Mapping[Place, NamedTalks]
+    ) -> None:
+        self._talks = talks
         version = version_number(experiment.facts.study.model_version())
         for issue in asked:
             refuse_added(version, "quantity", issue.name)
@@ -70,11 +82,29 @@ class Terms:
         self._shares: dict[str, list[OptionShare]] = {}
         for issue in by_name.values():
             options = sorted(issue.options, key=advantage_to_russia, reverse=True)
-            shares = [
-                OptionShare(issue, each, experiment.factorial(option_key(issue, each))) for each in options
-            ]
+            shares = [self._share(experiment, issue, option) for option in options]
             self._shares[issue.name] = [*shares, OptionShare(issue, None, no_deal)]
         self._shared: dict[PointPair, SharedAgreements] = {}
+
+    def _share(self, experiment: Experiment, issue: Issue, option: Option) -> OptionShare:
+        """Return the share of an option. One whose place a given guarantee takes gets the name of that guarantee."""
+        factorial = experiment.factorial(option_key(issue, option))
+        guarantees = [
+            (name, setting.guarantee) for setting, name in self._talks.values() if issue.name == GUARANTEE
+        ]
+        holders = {name.strip("“”"): each for name, each in guarantees if each and each.option == option.name}
+        if not any(each.is_own for each in holders.values()):
+            return OptionShare(issue, option, factorial)
+        option = replace(option, label=listed([*holders], "or"))
+        measure = replace(factorial.measure, quantity=option_quantity(issue, option))
+        return OptionShare(issue, option, Factorial(factorial.layout, measure), is_renamed=True)
+
+    def _is_given(self, issue: Issue, place: Place) -> bool:
+        """Return whether the talks of a design point have only one option of an issue on the table."""
+        if place not in self._talks:
+            return False
+        space = self._talks[place].setting.space
+        return any(space.has({issue.name: (option.name,)}).all() for option in issue.options)
 
     def shares(self, issue: Issue) -> list[OptionShare]:
         """Return an issue's options from the best for Russia to the best for Ukraine, and then "no deal"."""
@@ -160,6 +190,8 @@ class Terms:
             return []
         trades = []
         for shares in self._open_issues:
+            if self._is_given(shares[0].issue, pair.end):  # a line on it would only restate the case
+                continue
             changes = [
                 OptionChange(share, pair.effect(shared.restricted(share.factorial), self.trade_comparisons))
                 for share in shares

@@ -50,7 +50,8 @@ class TermsExhibit:
 
     def _noun(self, share: OptionShare) -> str:
         """Return the share of all talks that agree on an option, as a sentence names it."""
-        name = share.option and part_words("option", f"{share.issue.name}.{share.option.name}")
+        option = None if share.is_renamed else share.option
+        name = option and part_words("option", f"{share.issue.name}.{option.name}")
         return f"the chance of {name}" if name else f"the chance of a deal with “{self._term(share)}”"
 
     @cached_property
@@ -244,6 +245,7 @@ class TermsExhibit:
             results=self.results,
             table=self._table(places),
             also=list(self.movements.values())[:MOST_LINES],
+            shows_terms=True,
         )
         heads, rows = self.cells(places)
         rows = [[filled(name, TERM_LETTERS), *cells] for name, *cells in rows]

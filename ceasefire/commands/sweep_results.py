@@ -26,6 +26,9 @@ SWEEP_SECTIONS = ("headline", "reach", "parts")
 
 def print_details(result: Any, everything: bool, sections: Sequence[str] = SWEEP_SECTIONS) -> None:
     """Print which of the user's ranges matters most and, with `everything`, the further tables of any sweep."""
+    if everything and isinstance(result, Results | ChangeResults):
+        for text in result.further_answers():
+            print(text, end="\n\n")
     if isinstance(result, Results):
         if answer := ranges_answer(result):
             print(answer.text(), end="\n\n")

@@ -107,6 +107,8 @@ class StudyKind(ABC):
     """Whether the runner draws the calibrated parameter sets. Talks draw them by a setting of their own."""
     reads_all_columns: bool
     """Whether results read every column of the runs at once, instead of those that each quantity needs."""
+    has_packages: bool
+    """Whether the terms of a package can change the cease-fire that `ceasefire_of` returns."""
     tolerance: float
     """How far the numbers of two runs may differ, in absolute or relative terms, if they are to count as the same."""
     without_response: Callable[[Any], Any] | None
@@ -150,6 +152,22 @@ class StudyKind(ABC):
 
         With `own_clauses`, each keeps its framework's monitoring and action by Ukraine. Otherwise all have the plan's.
         """
+
+    @abstractmethod
+    def ceasefire_of(self, point: Any) -> scenarios.Scenario:
+        """Return the cease-fire of a resolved design point, before any package changes it."""
+
+    def own_values(self, point: Any) -> Mapping[str, Any]:
+        """Return the parameters of a resolved design point that are not those of its cease-fire."""
+        return {}
+
+    def why_unused(self, key: str, point: Any) -> str | None:
+        """Return why a setting cannot affect a resolved design point, if its cease-fire does not show that."""
+        return None
+
+    @abstractmethod
+    def other_outcomes(self) -> Any:
+        """Return the class of the outcomes that accompany the quantity of an answer."""
 
     @abstractmethod
     def columns(self) -> Collection[str]:
@@ -198,6 +216,7 @@ class Ceasefires(StudyKind):
     refusals = MappingProxyType({})
     draws_parameter_sets = True
     reads_all_columns = False
+    has_packages = False
     tolerance = 0.0
     without_response = staticmethod(scenarios.without_response)
 
@@ -208,6 +227,15 @@ class Ceasefires(StudyKind):
     def ukraine_alone(self, points: Sequence[Any], own_clauses: bool) -> SettingsAlone:
         """Return the function that removes the partners from a cease-fire."""
         return partial(scenarios.settings_without_partners, own_clauses=own_clauses)
+
+    def ceasefire_of(self, point: Any) -> scenarios.Scenario:
+        """Return the design point itself."""
+        scenario: scenarios.Scenario = point
+        return scenario
+
+    def other_outcomes(self) -> Any:
+        """Return `OtherOutcomes`."""
+        return load_module("analysis.answers.other_outcomes").OtherOutcomes
 
     def columns(self) -> Collection[str]:
         """Return the outcomes of a cease-fire. This takes a second, because it loads the compiled rules."""
@@ -268,6 +296,7 @@ class Talks(StudyKind):
     refusals = REFUSALS_OF_TALKS
     draws_parameter_sets = False
     reads_all_columns = True
+    has_packages = True
     tolerance = 1e-10  # the last bit of a package value can depend on the machine that simulated it
     without_response = None
 
@@ -305,6 +334,30 @@ class Talks(StudyKind):
         from experiments.talks.baseline import share_ukraine_alone, talks_without_partners
 
         return partial(talks_without_partners, own_clauses=own_clauses or share_ukraine_alone(points))
+
+    def ceasefire_of(self, point: Any) -> scenarios.Scenario:
+        """Return the cease-fire under the given guarantee, under the plan if that is negotiated, or under none."""
+        if point.guarantees or point.guarantee:
+            scenario: scenarios.Scenario = point.guaranteed
+            return scenario
+        return scenarios.resolve(OBSERVE_ONLY, point.scenario, point.settings)
+
+    def own_values(self, point: Any) -> Mapping[str, Any]:
+        """Return the parameters of the talks. One that each run samples has the value None."""
+        from environment.talks.parameters import is_drawn, schema
+
+        sampled = {key for key in schema().keys() - point.fixed if is_drawn(key)}
+        return {key: None if key in sampled else point.values.get(key) for key in schema()}
+
+    def why_unused(self, key: str, point: Any) -> str | None:
+        """Return why a setting cannot affect some talks, as a clause."""
+        from experiments.talks.unused import unused_because
+
+        return unused_because(key, point)
+
+    def other_outcomes(self) -> Any:
+        """Return `TalksOutcomes`."""
+        return load_module("analysis.answers.talks_outcomes").TalksOutcomes
 
     def columns(self) -> Collection[str]:
         """Return the outcomes of a run of talks."""

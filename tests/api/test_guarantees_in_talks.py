@@ -1,8 +1,10 @@
 """A user's own guarantee goes to the talks, and one table says whether its peace is signed and lasts."""
 
+import re
 import shutil
 import sys
 from functools import partial
+from pathlib import Path
 from zipfile import ZipFile
 
 import pandas as pd
@@ -83,7 +85,7 @@ def test_one_table_compares_each_guarantee_with_ukraine_alone(compared):
     assert exhibit.question == "Which guarantee gives a peace that is signed and lasts?"
     assert [" ".join(head.partition("(")[0].split()) for head in exhibit.heads] == [
         "guarantee", "signed", "signed and lasting", "difference, points",
-        "Ukraine leaves Donetsk oblast", "risk of direct war",
+        "Donetsk ceded outright", "risk of direct war",
     ]  # fmt: skip
     assert [row[0] for row in exhibit.rows] == ["Ukraine alone", "the plan", "Our draft"]
     assert exhibit.rows[0][3] == "reference"
@@ -94,16 +96,52 @@ def test_one_table_compares_each_guarantee_with_ukraine_alone(compared):
 
 @pytest.mark.slow
 def test_the_table_is_the_mean_of_runs_csv_and_is_in_answer_csv(compared):
-    runs = pd.read_csv(compared.folder / "runs.csv", encoding="utf-8-sig").groupby("case")
+    runs = pd.read_csv(compared.folder / "runs.csv", encoding="utf-8-sig")
+    runs = runs.assign(ceded=runs["agreed_line"] == "withdrawal").groupby("case")
     assert set(runs.groups) == {"Ukraine alone", "the plan", "Our draft"}
-    for case, signed, lasting, _, leaves, _ in compared.answer().rows:
-        means = runs[["agreed", LASTING, "leaves_donetsk"]].mean().loc[case]
-        assert [float(cell.rstrip("%")) for cell in (signed, lasting, leaves)] == pytest.approx(
+    for case, signed, lasting, _, ceded, _ in compared.answer().rows:
+        means = runs[["agreed", LASTING, "ceded"]].mean().loc[case]
+        assert [float(cell.rstrip("%")) for cell in (signed, lasting, ceded)] == pytest.approx(
             100 * means, abs=0.5
         )
     assert 0 < runs[LASTING].sum().sum() <= runs["agreed"].sum().sum()
     keys = {row.key for row in compared.answer().numbers()}
     assert {"agreed", LASTING, "leaves_donetsk", "talks_war_risk"} <= keys
+    assert {"agreed_line_withdrawal", "expected_gain_ukraine"} <= keys
+
+
+@pytest.mark.slow
+def test_a_guarantee_has_its_name_and_never_its_path_in_a_report_and_in_tables(compared, tmp_path):
+    [path] = compared.study.files
+    folder = shutil.copytree(compared.folder, tmp_path / "copy")
+    assert command("report", str(folder)).exit_code == 0
+    names = [
+        "answer.csv",
+        "runs.csv",
+        "report/numbers.tex",
+        "report/numbers.json",
+        "report/tables/estimates.csv",
+    ]
+    texts = [(folder / name).read_text("utf-8") for name in names]
+    texts += [table.to_csv() for table in (compared.tidy(), compared.summary(), compared.differences())]
+    assert not [text for text in texts if Path(path).name in text]
+    assert '"compare.agreed.ours"' in texts[3]
+    agreed = compared.run_table().groupby("case")["agreed_guarantee"].first()
+    assert agreed[["the plan", "Our draft"]].tolist() == ["multi-tier", "ours"]
+
+
+@pytest.mark.slow
+def test_a_reopened_folder_estimates_a_difference_and_all_adds_the_expected_gain(compared):
+    reopened = ceasefire.load(compared.folder)
+    runs = reopened.run_table("gain_ukraine").fillna({"gain_ukraine": 0})
+    means = runs.groupby("case")[[LASTING, "gain_ukraine"]].mean()
+    difference = reopened.estimate(LASTING, "Our draft", versus="the plan")
+    assert difference.value == pytest.approx(means[LASTING]["Our draft"] - means[LASTING]["the plan"])
+    assert difference.error > 0
+    printed = command("effects", str(compared.folder), "--all").stdout
+    table = printed.partition("counting no deal as zero")[2]
+    for case, gain in means["gain_ukraine"].items():
+        assert float(re.search(rf"{case} +([\d.]+)", table)[1]) == pytest.approx(gain, abs=0.006)
 
 
 @pytest.mark.slow

@@ -14,8 +14,9 @@ from tests.shown_numbers.reading import MINUS_REFERENCE
 
 QUANTITIES = {  # the words and keys of each quantity; the first that matches counts
     "threshold": "^threshold",
+    "gain_ukraine": "expected.gain",
     "leaves_donetsk": "leaves_donetsk|ukraine leaves",
-    "agreed_line_withdrawal": "agreed_line_withdrawal|cession",
+    "agreed_line_withdrawal": "agreed_line_withdrawal|cession|ceded outright",
     "agreed_line_zone": "agreed_line_zone|demilitarised",
     "agreed_line_current": "agreed_line_current|line of contact|contact line",
     "agreed_army_600": "600,000",
@@ -41,6 +42,7 @@ UNITS = {
     **dict.fromkeys(("shelling", "deep_strikes", "incursions"), "per year"),
     "cost": "deliveries a year",
     "talks_days": "days",
+    "gain_ukraine": "war-years",
 }
 """The units of amounts. Every other quantity is a share."""
 OPTIONS = {

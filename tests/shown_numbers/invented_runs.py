@@ -32,6 +32,7 @@ LINES = {  # the value with monitoring only, and its change for each unit of str
     "cost": (0.0, 210.0),
     "violence": (150.0, -11.0),
     "talks_days": (310.0, -23.0),
+    "gain_ukraine": (0.53, 0.071),
     "accepts_russia_with_response": (0.29, -0.031),
     "accepts_ukraine_with_response": (0.43, 0.059),
 }

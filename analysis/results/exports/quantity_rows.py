@@ -17,7 +17,6 @@ from analysis.answers.number_rows import (
     ukraine_alone_rows,
 )
 from analysis.answers.other_outcomes import WHOLE_RISK, has_other_outcomes, outcome_rows
-from analysis.answers.talks_outcomes import talks_rows
 from analysis.estimation.factorial import Effect, Factor, Factorial
 from analysis.estimation.reported import Estimate
 from analysis.results.quantity_subject import QuantitySubject
@@ -51,11 +50,7 @@ def _accompanying_rows(subject: QuantitySubject) -> Iterator[NumberRow]:
     experiment, factorial = subject.experiment, subject.factorial.in_own_units
     if has_other_outcomes(experiment) and not factorial.measure.selection.arm:
         yield from outcome_rows(experiment)
-    if experiment.facts.study.kind == "talks":
-        yield from talks_rows(experiment)
-    if (
-        experiment.facts.study.kind == "ceasefire" or experiment.facts.study.ukraine_alone
-    ) and not experiment.same_days:
+    if not experiment.same_days:
         yield from ukraine_alone_rows(factorial)
     yield from shared_rows(factorial)
 

@@ -10,35 +10,33 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.answers.asking.experiment import Experiment
-from analysis.answers.caveats import study_assumptions
+from analysis.answers.caveats import study_warnings
 from analysis.answers.main_table import MainTable
 from analysis.answers.study_notes import StudyNotes
 from analysis.answers.talks_outcomes import HEADS
 from analysis.answers.threshold_search import ThresholdSearch
 from analysis.answers.tidy import unpacked
-from analysis.answers.without_effect import study_notes
-from analysis.estimation.estimate_table import OWN, EstimateTable, TalksTable
+from analysis.answers.without_effect import with_changes
+from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE, EstimateTable, TalksTable
+from analysis.estimation.factorial import DesignCell, Layout
 from analysis.estimation.talks_quantities import (
-    CEDING_LINES,
     LASTING,
     SURVIVAL,
-    TALKS_QUANTITIES,
-    option_key,
     talks_quantity,
     with_options,
 )
-from analysis.estimation.vocabulary import Selection
+from analysis.estimation.vocabulary import Measure, Selection
 from analysis.talks.answer import PRESSURE_FROM, WAIVER, pressure_notes, setting_warnings
+from analysis.talks.concessions import Concessions, land_assumptions
 from analysis.talks.guarantee_notes import NamedTalks, assumed_effect_notes, guarantee_notes
 from analysis.wording.assumptions import Clauses
 from analysis.wording.labels import framework_subject
 from analysis.wording.limits import failure_notes
-from analysis.wording.notes import CONCESSIONS, Note, Rank, basis, ranked
+from analysis.wording.notes import Note, Rank, basis, ranked
 from environment.errors import BadInput
 from environment.frameworks.names import PLAN
-from environment.support.formatting import listed
 from environment.support.spellings import as_kind
-from environment.talks.packages import ASSUMED_EFFECTS, GIVEN_FRAMEWORK, issue_of
+from environment.talks.packages import ASSUMED_EFFECTS, GIVEN_FRAMEWORK
 from environment.talks.parameters import POSITION, schema, values, with_implied
 from environment.talks.sentences import assumed_effects
 from experiments.designs.asked_question import CHOICE
@@ -57,17 +55,6 @@ if TYPE_CHECKING:
 
 ASSUMED_STAKES = "Stakes and red lines are assumed."
 FIRM_RUSSIA = basis("Russia is assumed to hold its red lines.")
-LEAVES_DONETSK, NO_TROOPS = "leaves all of Donetsk oblast", "hosts no Western troops"
-"""The terms that Russia's red lines demand."""
-KEY_TERMS = {
-    LEAVES_DONETSK: ("line", CEDING_LINES),
-    "keeps the part of Donetsk oblast that it holds": ("line", ("current",)),
-    NO_TROOPS: ("deployment", ("none",)),
-    "hosts Western troops": ("deployment", ("rear", "forward")),
-}
-"""What Ukraine does in a deal, with the issue and the options that mean so."""
-NEARLY_ALL = 0.9
-"""The share of all deals from which an answer states that they share a term."""
 VALUATION_ERROR = Note(
     "These talks were stored by a release before 2.0, so their intervals omit the error of package values. "
     "A new sweep includes it.",
@@ -82,6 +69,21 @@ UNUSED_FRAMEWORK = Note(
 
 class TalksWording(MainTable):
     """The facts of a study of talks, in words."""
+
+    response_noun = "the guarantee"
+    guarantee_keys = frozenset({"framework", GIVEN_FRAMEWORK})
+    shows_all_baselines = False
+    most_runs = 2000
+
+    @property
+    def nearest_baseline(self) -> str:
+        """Ukraine alone, unless these talks were run without it."""
+        has_it = any(UKRAINE_ALONE in point.arms for point in self.table.points.values())
+        return UKRAINE_ALONE if has_it else MONITORING_ONLY
+
+    def is_comparable(self, measure: Measure) -> bool:
+        """Return True, because every quantity of talks means the same in a baseline."""
+        return True
 
     def selection(self, name: object) -> Selection:
         """Return what the name of a quantity of the talks selects; raise `BadInput` for any other."""
@@ -147,8 +149,19 @@ class TalksWording(MainTable):
         """Return the short label of a case, given the `name` of its value of a swept parameter."""
         return f"{name} Russia" if key == POSITION and not self.is_label(key) else name
 
+    def excludes_combat(self, point: int) -> bool:
+        """Return whether a design point has the built-in guarantee in which no partner's measure involves combat."""
+        is_given = self._values[point]["talks.guarantee"] != "negotiated"
+        return is_given and super().excludes_combat(point)
+
     @cached_property
-    def _cases(self) -> list[NamedTalks]:
+    def _stages(self) -> list[TalksWording]:
+        """These facts, and those of the study after each change of a what-if."""
+        changed = (with_changes(self.study, change) for change in self.changes)
+        return [self, *(TalksWording(study, self.table) for study in changed)]
+
+    @cached_property
+    def _own_cases(self) -> list[NamedTalks]:
         """The talks of each design point; none if a stored study's files or settings can no longer be read."""
         try:
             settings = settings_of(self.study)
@@ -156,34 +169,68 @@ class TalksWording(MainTable):
             return []
         return [NamedTalks(setting, self.subject(point)) for point, setting in enumerate(settings)]
 
+    @property
+    def _cases(self) -> list[NamedTalks]:
+        """The talks of each design point, before and after any change."""
+        return [case for stage in self._stages for case in stage._own_cases]
+
+    @property
+    def own_guarantees(self) -> dict[int, str]:
+        """The name of each design point's guarantee that takes the place of a built-in option."""
+        guarantees = enumerate(case.setting.guarantee for case in self._own_cases)
+        return {point: each.framework.name for point, each in guarantees if each and each.is_own}
+
+    def talks_at(self, cell: DesignCell) -> NamedTalks | None:
+        """Return the talks of a case, which may be one after a change; None if they can no longer be read."""
+        stage, point = self, cell.point
+        if self.changes and cell.table is not self.table:
+            point, change = divmod(cell.point, len(self.changes))
+            stage = self._stages[1 + change]
+        return stage._own_cases[point] if stage._own_cases else None
+
     @cached_property
     def _values(self) -> list[Mapping[str, Any]]:
         return [talks_values(self.study, row) for row in self._grid]
+
+    @property
+    def _all_values(self) -> list[Mapping[str, Any]]:
+        """The parameters of the talks at each design point, before and after any change."""
+        return [own for stage in self._stages for own in stage._values]
 
     @cached_property
     def caveats(self) -> list[str]:
         """The notes on failed runs, on the settings and on the guarantees, which every answer and chart repeats."""
         waiver = [WAIVER] if any(waives_red_line(case.setting) for case in self._cases) else []
-        warnings = [*_framework_warnings(self.study), *setting_warnings(*self._values), *waiver]
-        given = {key for settings in self._point_settings for key in settings}
-        on_pressure = pressure_notes(given, *self._values)
-        on_guarantees = framework_caveats(guarantees_of(self.study), self.study.model_version())
+        given = {key for stage in self._stages for settings in stage._point_settings for key in settings}
+        guarantees = [name for stage in self._stages for name in guarantees_of(stage.study)]
         return [
             *failure_notes(self.failed),
-            *warnings,
-            *on_pressure,
-            *on_guarantees,
+            *_framework_warnings(self.study),
+            *setting_warnings(*self._all_values),
+            *waiver,
+            *study_warnings(self.study, *self.changes),
+            *pressure_notes(given, *self._all_values),
+            *framework_caveats(guarantees, self.study.model_version()),
             *guarantee_notes(self._cases),
         ]
 
-    @cached_property
-    def limit_notes(self) -> list[str]:
-        """The notes on settings that have no effect or rest on an assumption."""
-        return [*study_notes(self.study), *study_assumptions(self.study)]
+    @property
+    def risk_period(self) -> str:
+        """Empty, because the risk of direct war after talks is always that of the whole period."""
+        return ""
+
+    @property
+    def risk_notes(self) -> list[Note]:
+        """None, because no risk of talks is scaled up to a year."""
+        return []
+
+    def _early_period_notes(self) -> list[str]:
+        """Return none, because the horizon of talks is not that of a cease-fire."""
+        return []
 
     def notes_on_quantity(self, key: str) -> list[Note]:
         """Return what terms are assumed to do in the study's model version, if the quantity is survival."""
-        if key != SURVIVAL or not any(own[ASSUMED_EFFECTS] for own in self._values):
+        if key != SURVIVAL or not any(own[ASSUMED_EFFECTS] for own in self._all_values):
             return super().notes_on_quantity(key)
         return [*map(basis, assumed_effects(self.study.model_version() or SEMANTICS))]
 
@@ -192,46 +239,36 @@ class TalksWording(MainTable):
         shows_lasting = (
             SURVIVAL not in quantities and self.table.get(LASTING, next(iter(self.table.points))).is_known
         )
-        on_terms = assumed_effect_notes(self._values) if shows_lasting else []
+        on_terms = assumed_effect_notes(self._all_values) if shows_lasting else []
         return ranked([*super().notes_about(*quantities), *on_terms])
+
+    def notes_on_runs(self, layout: Layout) -> list[Note]:
+        """Return the notes on what the deals of some cases concede, and on what is assumed about the sides."""
+        is_firm = WAIVER not in self.caveats and all(
+            own["talks.red_lines"] != "cost" for own in self._all_values
+        )
+        concessions = self._concessions(layout)
+        on_russia = concessions.shared_terms_note(is_firm) or (
+            FIRM_RUSSIA if is_firm else basis(ASSUMED_STAKES)
+        )
+        return [on_russia, *map(basis, land_assumptions(concessions.lines)), *concessions.zone_notes]
+
+    def closing_sentence(self, layout: Layout) -> str:
+        """Return a sentence if nearly every deal of some cases gives up the land; otherwise nothing."""
+        return self._concessions(layout).land_sentence
+
+    def _concessions(self, layout: Layout) -> Concessions:
+        """Return the terms of the deals in some cases, and in the baseline that their table shows."""
+        points = [cell.table.points[cell.point] for cell in layout.cells.values()]
+        arms = (point.arms.get(name) for point in points for name in (OWN, self.nearest_baseline))
+        return Concessions([*{id(arm.runs): arm for arm in arms if arm}.values()])
 
     @property
     def assumptions(self) -> list[Note]:
-        """The notes on what is assumed about the sides, and on what the intervals omit."""
-        is_firm = WAIVER not in self.caveats and all(own["talks.red_lines"] != "cost" for own in self._values)
-        stakes = Note(ASSUMED_STAKES, Rank.STANDING)
-        shares = self._shares_of_terms
-        terms = [words for words, share in shares.items() if share >= NEARLY_ALL]
-        if not terms:
-            return [FIRM_RUSSIA if is_firm else basis(stakes), stakes, *self._omitted_error]
-        deals = "every deal" if all(shares[words] == 1 for words in terms) else "nearly every deal"
-        text = f"In {deals}, Ukraine {listed(terms)}."
-        if is_firm and {*terms} <= {LEAVES_DONETSK, NO_TROOPS} and all(shares[words] == 1 for words in terms):
-            text = f"Russia is assumed to sign only if Ukraine {listed(terms)}."
-        return [Note(text, Rank.WARNING, topic=CONCESSIONS), stakes, *self._omitted_error]
-
-    @property
-    def _omitted_error(self) -> list[Note]:
+        """The notes on the sides' stakes, on Russia's good faith, and on what the intervals omit."""
         is_included = all(BATCH in point.arms[OWN].runs for point in self.table.points.values())
-        return [] if is_included else [VALUATION_ERROR]
-
-    @cached_property
-    def _shares_of_terms(self) -> dict[str, float]:
-        """The share of all deals that have each of the `KEY_TERMS`; empty if no talks agree."""
-        arms = [point.arms[OWN] for point in self.table.points.values()]
-
-        def count(key: str) -> float:
-            return sum(float(TALKS_QUANTITIES[key].sums(arm)[0].sum()) for arm in arms)
-
-        shares = {}
-        for words, (name, options) in KEY_TERMS.items():
-            if any(f"agreed_{name}" not in arm.runs for arm in arms):
-                continue
-            issue = issue_of(name)
-            counts = {option.name: count(option_key(issue, option)) for option in issue.options}
-            if deals := sum(counts.values()):
-                shares[words] = sum(counts[option] for option in options) / deals
-        return shares
+        on_intervals = [] if is_included else [VALUATION_ERROR]
+        return [Note(ASSUMED_STAKES, Rank.STANDING), *super().assumptions, *on_intervals]
 
 
 class TalksThreshold(ThresholdSearch, TalksWording):

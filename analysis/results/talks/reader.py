@@ -4,13 +4,24 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from types import MappingProxyType
 from typing import TYPE_CHECKING, Any
 
+from analysis.answers.comparison import Comparison
+from analysis.answers.exhibit import Exhibit
 from analysis.answers.study_facts import TableLine
 from analysis.estimation.estimate_table import EstimateTable, TalksTable
 from analysis.estimation.event_counts import Count, Ratio
 from analysis.estimation.own_quantity import OwnQuantity
-from analysis.estimation.talks_quantities import AGREED, LASTING, TALKS_WAR_RISK, talks_quantity, with_options
+from analysis.estimation.talks_quantities import (
+    AGREED,
+    EXPECTED_GAIN,
+    LASTING,
+    LISTED_QUANTITIES,
+    TALKS_WAR_RISK,
+    talks_quantity,
+    with_options,
+)
 from analysis.results.reader import Reader
 from analysis.results.talks.experiment import TalksThreshold, TalksWording, set_horizons
 from analysis.results.talks.missing_runs import missing_runs
@@ -18,6 +29,7 @@ from analysis.results.talks.run_table import talks_run_table
 from analysis.results.talks.terms_results import TermsResults, is_about_terms
 from analysis.storage.stored_tables import stored_talks
 from analysis.talks.agreement import format_talks, talks_table
+from analysis.wording.notes import WAR_YEAR
 from environment.errors import BadInput
 from experiments.designs.kinds import NO_REPLAY
 
@@ -32,6 +44,11 @@ if TYPE_CHECKING:
     from analysis.storage.results_folder import ResultsFolder
     from experiments.designs.study import Study
 
+LASTING_IS_NOT_GAIN = (
+    "A deal can last and yet leave Ukraine little better off than war. The gain follows from Ukraine's assumed stakes, "
+    "and leaves out any cost of pressure."
+)
+
 
 class TalksReader(Reader):
     """The reader of talks."""
@@ -41,6 +58,8 @@ class TalksReader(Reader):
     threshold_class = TalksThreshold
     usual_quantity = AGREED
     compared_quantities = (AGREED, LASTING, TALKS_WAR_RISK)
+    listed_quantities = LISTED_QUANTITIES
+    report_questions = MappingProxyType({"agreement": AGREED, "terms": "agreed_line"})
     limits = (
         "The parties' stakes and red lines are assumptions, not evidence of what any government would sign. The "
         "intervals cover only Monte Carlo error."
@@ -95,6 +114,21 @@ class TalksReader(Reader):
         if is_about_terms(quantities, baseline):
             return TermsResults(experiment, quantities)
         return answering(experiment, with_options(quantities), baseline)
+
+    def further_answers(self, experiment: Experiment) -> list[str]:
+        """Return a table of Ukraine's expected gain, because a lasting deal can be a capitulation."""
+        gain = experiment.factorial(EXPECTED_GAIN)
+        if not gain.known:
+            return []
+        table = replace(Comparison(experiment, gain).table, leading=(), further=())
+        exhibit = Exhibit(
+            question="Ukraine's expected gain over continued war, counting no deal as zero",
+            results=[],
+            heads=table.heads,
+            rows=table.rows,
+            caveats=[LASTING_IS_NOT_GAIN, WAR_YEAR],
+        )
+        return [exhibit.text()]
 
     def further_tables(self, facts: MainTable, runs: pd.DataFrame) -> list[str]:
         """Return what ``--all`` adds: what is agreed, and what each side would accept."""

@@ -19,11 +19,14 @@ from analysis.estimation.talks_quantities import (
     TALKS_WAR_RISK,
     talks_quantity,
 )
-from analysis.results.exports.run_table import FAILED, REPLICATION, ValueNames, in_cases, stored_runs
+from analysis.results.exports.run_table import FAILED, POINT, REPLICATION, ValueNames, in_cases, stored_runs
+from analysis.results.talks.experiment import TalksWording
 from analysis.storage.results_folder import ResultsFolder
+from experiments.designs.design import FULL
 from experiments.talks.outcomes import course_outcome_types
 
 QUANTITIES = (AGREED, LASTING, LEAVES_DONETSK, TALKS_WAR_RISK, "talks_ground_lost", "days_at_war")
+GUARANTEE = "agreed_guarantee"
 DECIMALS = 8
 
 
@@ -42,6 +45,9 @@ def talks_run_table(
     amounts = pd.DataFrame({name: _amounts(done, name) for name in names}, index=done.index)
     ending = runs["talks_ending"].astype(object).where(is_done, FAILED).rename("ending")
     terms = runs[list(ISSUES)].mask(lambda options: options == "")  # no agreement
+    assert isinstance(facts, TalksWording)
+    own_names = runs[POINT].map(facts.own_guarantees).where(runs["arm"] == FULL)
+    terms[GUARANTEE] = terms[GUARANTEE].mask(terms[GUARANTEE].notna() & own_names.notna(), own_names)
     return in_cases(
         runs,
         stored,

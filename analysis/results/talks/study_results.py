@@ -11,7 +11,7 @@ import pandas as pd
 
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.number_rows import PERCENT, POINTS, NumberRow
-from analysis.answers.tidy import unpacked
+from analysis.answers.tidy import framework_columns, unpacked
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.point_columns import varied, with_cells, with_parameters
 from analysis.estimation.talks_quantities import AGREED, with_options
@@ -134,8 +134,12 @@ class TalksResults(Results):
 
     def _summary_rows(self) -> Iterator[EstimateRow]:
         """Yield the quantities of `summary` for every design point."""
-        for row in with_parameters(self.table, self.study).to_dict("records"):
-            factors = {key: row[key] for key in self.study.varied()}
+        rows = with_parameters(self.table, self.study).to_dict("records")
+        frameworks = framework_columns(self.study, self.estimate_table).values()
+        for row, framework in zip(rows, frameworks, strict=True):
+            factors = {key: row[key] for key in self.parameters}
+            if "framework" in factors:
+                factors |= framework
             for name in COLUMNS:
                 yield EstimateRow(factors, name, Estimate(row[name], row[f"{name}_low"], row[f"{name}_high"]))
 

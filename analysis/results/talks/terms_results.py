@@ -24,6 +24,7 @@ from analysis.results.plots.quantity_chart import ChartKind
 from analysis.results.quantity_results import QuantityResults
 from analysis.results.result import EstimateRow
 from analysis.results.several_quantities import answer_about
+from analysis.results.talks.experiment import TalksWording
 from analysis.talks.terms import Terms
 from analysis.talks.terms_exhibit import TermsExhibit
 from analysis.wording.assumptions import assuming, assuming_briefly
@@ -59,7 +60,11 @@ class TermsResults(QuantityResults):
         self._names = list(dict.fromkeys(names))
         issue_names = [name for name in self._names if name != AGREED]
         super().__init__(experiment, issue_names[0])
-        self._terms = Terms(experiment, [ISSUES[name] for name in issue_names])
+        facts = experiment.facts
+        assert isinstance(facts, TalksWording)
+        cells = experiment.layout.cells.items()
+        talks = {place: found for place, cell in cells if (found := facts.talks_at(cell))}
+        self._terms = Terms(experiment, [ISSUES[name] for name in issue_names], talks)
         self._exhibit = TermsExhibit(experiment, self._terms)
 
     @cached_property

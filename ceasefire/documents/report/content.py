@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from analysis.answers.reproduction import recorded_parameters
 from analysis.estimation.study_tables import ceasefires_of
 from analysis.storage.results_folder import ResultsFolder
 from analysis.wording.labels import describe_value, framework_title
@@ -19,6 +20,7 @@ from environment.errors import CeasefireError
 from environment.frameworks.framework import Framework, short_title
 from environment.frameworks.text import clauses
 from environment.support.platforms import shell_join
+from environment.talks.packages import GIVEN_FRAMEWORK
 from experiments.designs.study import Study
 from experiments.settings.scenario import load_framework
 from experiments.storage.old_formats import origin_of
@@ -101,15 +103,14 @@ def _warnings(stored: ResultsFolder, commands: ReplayCommands) -> Iterator[str]:
 
 def _design(stored: ResultsFolder) -> Iterator[tuple[str, str]]:
     study = stored.study
-    if study.kind == "talks":
-        yield "One run", "a negotiation and the cease-fires that follow it"
-    else:
-        first = stored.provenance.get("first_scenario") or {}
-        yield "One run", "one cease-fire"
-        yield "About", ceasefires_of(study, first.get("parameters") or {})
+    yield "One run", TEXTS["runs"][study.declaration.run_noun]
+    if study.declaration.draws_parameter_sets:
+        yield "About", ceasefires_of(study, recorded_parameters(stored.provenance))
         if not stored.sampled:
             yield "Parameters", TEXTS["parameters"]["fixed" if study.fixed_parameters else "calibrated"]
-        yield "Framework", "; ".join(_with_title(study, name) for name in framework_names(study))
+    if names := framework_names(study):
+        yield "Framework", "; ".join(_with_title(study, name) for name in names)
+    if study.declaration.runs_both_baselines:
         yield "Compared with", TEXTS["comparisons"][study.comparison]
     yield "Scenario", without_folder(study.scenario)
     for key in study.varied():
@@ -139,18 +140,19 @@ def _values(key: str, values: Sequence[Any], sampled: bool) -> str:
 
 
 def framework_names(study: Study) -> list[str]:
-    """Return the distinct frameworks that a study uses. For talks, return the guarantees that it includes."""
-    if study.kind == "talks":
+    """Return the distinct frameworks that a study uses, including any that its packages name as guarantees."""
+    if study.declaration.has_packages:
         return guarantees_of(study)
     return list(dict.fromkeys(study.settings_at(row)[0] for row in study.rows()))
 
 
 def _framework(study: Study, commands: ReplayCommands, name: str) -> Framework | None:
     """Return a framework with the study's settings applied if possible, else unmodified, or None if it is missing."""
-    if commands.design is not None and study.kind != "talks":
+    if commands.design is not None:
         for point in commands.design.points:
-            if study.settings_at(point.values)[0] == name:
-                return point.scenario.framework
+            framework, settings = study.settings_at(point.values)
+            if settings.get(GIVEN_FRAMEWORK, framework) == name:
+                return study.declaration.ceasefire_of(point.scenario).framework
     try:
         return load_framework(name, study.model_version())
     except (CeasefireError, OSError):

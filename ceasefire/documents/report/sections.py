@@ -31,15 +31,6 @@ from experiments.designs.study import Study
 from experiments.storage.folder import is_design
 
 ESTIMATES, RANGES, EFFECT, ENDINGS = "estimates", "ranges", "effect", "endings"
-QUESTIONS: dict[str, dict[str, str | list[str]]] = {
-    "ceasefire": {
-        "contribution": "contribution",
-        EFFECT: "violence_prevented_share",
-        ENDINGS: ["collapse_risk", "renunciation_risk", "war_risk_to_horizon"],
-    },
-    "talks": {"agreement": "agreed", "terms": "agreed_line"},
-}
-"""The sections that follow a folder's own answer, by kind of study. Each has the quantities that it is about."""
 
 
 @dataclass(frozen=True)
@@ -113,7 +104,7 @@ def sections_of(result: Result | None) -> Iterator[Section]:
         ranges = Section(RANGES, result.what_matters())
         if ranges.exhibit.rows != first.exhibit.rows:
             yield ranges
-    for name, quantities in QUESTIONS[result.study.kind].items():
+    for name, quantities in result.study.declaration.reader().report_questions.items():
         try:
             answer = result.about(quantities)
         except BadInput:  # for example, the folder has no runs of Ukraine alone

@@ -11,7 +11,7 @@ from typing import Any
 from analysis.estimation.arms import YEAR
 from analysis.estimation.quantities import KEYS_BY_TOPIC, ONE_YEAR_SURVIVAL, SURVIVAL_TO_HORIZON
 from analysis.estimation.quantity_names import name_of
-from analysis.estimation.talks_quantities import LISTED_QUANTITIES, TOPIC
+from analysis.estimation.talks_quantities import TOPIC
 from analysis.estimation.vocabulary import Measure
 from analysis.results.experiment_results import ExperimentResults
 from analysis.results.opening import open_result
@@ -122,8 +122,8 @@ def _asked(results: ExperimentResults, about: str | None, quantities: Topics) ->
 
 def _quantities(results: ExperimentResults, provenance: Mapping[str, Any]) -> Topics:
     """Return the quantities that a visitor may ask about. They come from stored columns, and need no replay."""
-    if results.study.kind == "talks":
-        return {TOPIC: {name: capital(quantity.words) for name, quantity in LISTED_QUANTITIES.items()}}
+    if listed := results.study.declaration.reader().listed_quantities:
+        return {TOPIC: {name: capital(quantity.words) for name, quantity in listed.items()}}
     days = results.study.days or YEAR
     topics = {
         topic: {

@@ -23,9 +23,9 @@ def computed_tables(folder: Path) -> dict[str, bytes]:
 @lru_cache(maxsize=64)
 def _tables(folder: Path, digest: str) -> dict[str, bytes]:
     stored = open_results(folder)
-    if stored.study.kind == "talks":
+    if stored.sampled:
+        frames = SampledResults.from_folder(stored).tables()
+    else:
         runs, _ = stored_talks(stored)
         frames = {"talks": with_parameters(talks_table(runs, stored.study.varied()), stored.study)}
-    else:
-        frames = SampledResults.from_folder(stored).tables()
     return {f"{name}.csv": csv_text(frame).encode() for name, frame in frames.items()}

@@ -1,6 +1,7 @@
 """Test that answers name the terms that move survival by assumption, and that the declared effects are true."""
 
 import json
+import re
 from dataclasses import replace
 from functools import cache
 from itertools import product
@@ -16,8 +17,9 @@ from analysis.estimation.quantities import ONE_YEAR_SURVIVAL, QUANTITIES
 from analysis.estimation.quantity_estimates import estimate_change
 from analysis.estimation.talks_quantities import SURVIVAL
 from analysis.talks.answer import answer_sentences
+from analysis.talks.concessions import land_assumptions
 from environment.support.formatting import typeset
-from environment.talks.packages import GIVEN_ISSUES, code_of, issues, options_of, space
+from environment.talks.packages import GIVEN_ISSUES, code_of, issue_of, issues, options_of, space
 from environment.talks.sentences import assumed_effects
 from experiments.talks.course import Course
 from experiments.talks.one_package import calibrated_runs
@@ -75,10 +77,18 @@ def test_a_package_that_cedes_land_credits_its_survival_to_the_assumed_settlemen
     assert "By assumption" not in json.dumps(cession.to_dict())
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(("line", "slowing"), [("withdrawal", ["15%"]), ("zone", ["5%"]), ("current", [])])
+def test_a_package_names_the_assumed_effect_of_the_land_that_it_gives_up(line, slowing):
+    rests_on = ceasefire.evaluate_package({"line": line}, runs=4).answer().rests_on
+    assert re.findall(r"fortified, .* (\d+%) more slowly", " ".join(rests_on)) == slowing
+
+
 def test_the_answer_about_a_deal_ends_with_its_assumed_effects():
     course = Course(meetings=[meeting(DEAL | {"sanctions": "phased"})])
     setting = SimpleNamespace(space=TABLE, values={"talks.assumed_effects": 1}, model_version=None)
-    assert answer_sentences(setting, course)[3:] == assumed_effects(SEMANTICS, [RELIEF])
+    on_land = land_assumptions([issue_of("line").option(DEAL["line"])])
+    assert answer_sentences(setting, course)[3:] == [*assumed_effects(SEMANTICS, [RELIEF]), *on_land]
 
 
 @pytest.mark.parametrize("model_version", [*EARLIER, SEMANTICS])
@@ -109,7 +119,9 @@ def test_the_findings_name_every_assumed_effect():
 @pytest.mark.parametrize("model_version", [13, SEMANTICS])
 def test_the_survival_of_deals_names_the_assumed_effects_of_its_model_version(model_version, tmp_path):
     settings, quiet = {"model_version": model_version}, {"workers": 1, "progress": False, "figures": False}
-    results = ceasefire.sweep({"talks.pressure": [0, 1]}, tmp_path / "deals", settings, runs=2, **quiet)
+    results = ceasefire.sweep(
+        {"talks.pressure": [0, 1]}, tmp_path / "deals", settings, runs=2, quantity=SURVIVAL, **quiet
+    )
     [sentence] = assumed_effects(model_version)
     notes = results.about(SURVIVAL).answer().notes
     assert [note for note in notes if "By assumption" in note] == [sentence]

@@ -84,7 +84,8 @@ def test_the_result_names_the_options_and_agreement_and_also_the_issue_that_is_t
 def test_an_answer_says_what_nearly_all_deals_concede(ceding, deals):
     case = [CEDED, ZONE] * (ceding // 2) + [ZONE | {"agreed_line": "current"}] * (50 - ceding)
     paragraph = answer_about(experiment_of(case, case), "agreed", "").answer().paragraph
-    assert ("Donetsk" in paragraph) == bool(deals)
+    assert ("Ukraine gives up the rest of Donetsk oblast" in paragraph) == bool(deals)
+    assert ("Ukraine leaves" in paragraph) == bool(deals)
     assert (f"{deals} Ukraine leaves all of Donetsk oblast" in paragraph) == bool(deals)
     assert "red lines" in " ".join(answer_about(experiment_of(case, case), "agreed", "").answer().notes)
 
@@ -185,7 +186,7 @@ def test_a_setting_with_named_values_has_these_names_in_the_result():
     runs["talks.red_lines"] = runs["talks.red_lines"].map({0: "cost", 1: "russia"})
     finding = TermsResults(talks_experiment(study, runs), ["agreed_line"]).finding()
     [(_, gaps)] = statements(finding)
-    names = [value_name("talks.red_lines", value) for value in ("cost", "russia")]
+    names = [value_name("talks.red_lines", value) for value in ("russia", "cost")]  # the default comes first
     assert [gaps["start"].strip("“”"), gaps["end"].strip("“”")] == names
 
 
