@@ -41,9 +41,9 @@ def test_skipping_gives_the_agreement_in_the_web_apps_words():
     rounds = model.talks.meeting().rounds
     model.step()  # as the button does, to disable Play
     assert model.talks.meeting().rounds == rounds and shown["agreed"]
-    outcome, concessions, _, assumed_effects = shown["answer"]
+    outcome, concessions, _, assumed_effects, on_land = shown["answer"]
     paragraphs = [*map(html.unescape, re.findall("<p>(.*?)</p>", model.agreement))]
-    assert paragraphs == [outcome, concessions, assumed_effects]
+    assert paragraphs == [outcome, concessions, assumed_effects, on_land]
     cells = [cell for row in shown["terms"] for cell in row]
     assert [*map(html.unescape, re.findall("<td>(.*?)</td>", model.agreement))] == cells
 
