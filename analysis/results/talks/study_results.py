@@ -103,7 +103,7 @@ class TalksResults(Results):
         Examples
         --------
         >>> results.run_table()["case"].nunique()
-        6
+        4
         """
         return super().run_table(*quantities)
 
