@@ -203,9 +203,9 @@ class ThresholdAnswer:
             level_head=measure.label if measure.unit == "%" else measure.axis,
             numbers=self._numbers,
             cases=[row for _, row in rows],
-            further=others.columns([case for case, _ in rows]),
             has_ranges=False,
         )
+        table = others.added_to(table, [case for case, _ in rows])
         exhibit = exhibit_of(
             self._experiment,
             self._factorial,
