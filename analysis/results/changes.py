@@ -88,6 +88,7 @@ class ChangeResults(ExperimentResults):
     """A comparison, and how its answer moves when assumptions change.
 
     The *answer* is the partners' contribution or, if two frameworks are compared, the difference in their survival.
+    In talks, the study's quantity takes the place of survival.
 
     `ceasefire.compare` returns this class when it is given `changes` or `assumptions`. The changed runs are stored in
     ``changed/`` in the results folder, and `ceasefire.load` opens them again.
@@ -369,6 +370,7 @@ class ChangeResults(ExperimentResults):
         >>> changed.plot_survival().get_legend_handles_labels()[1]
         ['without the change', 'with the change']
         """
+        self.study.declaration.check("survival")
         if isinstance(self._usual, WhatIfAnswer):
             return self._usual.plot_survival(ax, plain)
         return self.results.plot_survival(ax, plain=plain)

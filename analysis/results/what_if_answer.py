@@ -39,7 +39,8 @@ class WhatIfAnswer:
         self._experiment = experiment
         self._facts = estimates.facts
         self._tables = {BEFORE: estimates.facts, AFTER: replace(estimates.facts, table=estimates.after)}
-        self.general = QuantityResults(experiment, "survival")
+        self._quantity = estimates.facts.study.declaration.default_quantity
+        self.general = QuantityResults(experiment, self._quantity or "survival")
         # The place of each design point after the change. The last factor is the stage, whose level 0 is "before".
         self._places = {cell.point: place for place, cell in experiment.layout.cells.items() if place[-1] > 0}
         self._varied = varied
@@ -53,11 +54,11 @@ class WhatIfAnswer:
         return self._facts.basis_note(marks)
 
     def answer(self) -> Exhibit:
-        """Return the effect of the change on survival."""
+        """Return the effect of the change on survival, or on the usual quantity of another kind of study."""
         exhibit = self.general.exhibit_of_cases()
         if self._varied:
             exhibit = with_varied_assumptions(self.general.comparison, self._varied)
-        return replace(exhibit, numbers=self._numbers)
+        return replace(exhibit, numbers=self.general.numbers if self._quantity else self._numbers)
 
     def _numbers(self) -> Iterator[NumberRow]:
         """Yield the levels before and after the change, and their differences."""

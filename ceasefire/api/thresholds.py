@@ -46,7 +46,7 @@ def threshold(
     Parameters
     ----------
     setting : str
-        The numeric setting to vary, such as ``"reliability"``, ``"arrival_hours"`` or ``"bad_faith"``.
+        The numeric setting to vary, such as ``"reliability"``, ``"arrival_hours"`` or ``"talks.pressure"``.
     survival : float, optional
         The smallest acceptable share of cease-fires that last to the horizon.
     contribution : float, optional
@@ -57,6 +57,7 @@ def threshold(
         A framework whose survival is the target. It keeps the default of `setting`; all other settings apply to both.
     quantity : str, optional
         Any other quantity that has a target, such as "violations". ``ceasefire list`` shows the names.
+        One of the talks, such as "lasting_agreement", makes each run a negotiation, and 400 runs the default.
     baseline : {"Ukraine alone", "monitoring only"}, optional
         What `quantity` is compared with. The target is then for the difference, or for the relative change.
     at_least, at_most : float, optional

@@ -291,8 +291,8 @@ SWEEP = (
     ),
     option(
         "--margin",
-        help="Add runs until the printed survival, or its change, has a 95% Monte Carlo margin of at most this many "
-        "percentage points, up to --runs.",
+        help="Add runs until the printed survival (in talks, the quantity), or its change, has a 95% Monte Carlo "
+        "margin of at most this many percentage points, up to --runs.",
         type=float,
         metavar="POINTS",
     ),

@@ -109,6 +109,10 @@ class StudyKind(ABC):
     """Whether results read every column of the runs at once, instead of those that each quantity needs."""
     has_packages: bool
     """Whether the terms of a package can change the cease-fire that `ceasefire_of` returns."""
+    most_runs: int
+    """The runs per case at which ``--margin`` gives up, unless the user sets another limit."""
+    fixed_error: str
+    """A sentence on any Monte Carlo error that more runs do not reduce."""
     tolerance: float
     """How far the numbers of two runs may differ, in absolute or relative terms, if they are to count as the same."""
     without_response: Callable[[Any], Any] | None
@@ -217,6 +221,7 @@ class Ceasefires(StudyKind):
     draws_parameter_sets = True
     reads_all_columns = False
     has_packages = False
+    most_runs, fixed_error = 100_000, ""
     tolerance = 0.0
     without_response = staticmethod(scenarios.without_response)
 
@@ -297,6 +302,8 @@ class Talks(StudyKind):
     draws_parameter_sets = False
     reads_all_columns = True
     has_packages = True
+    most_runs = 2000
+    fixed_error = "More runs do not reduce the error of the package values, but a larger worth.runs does."
     tolerance = 1e-10  # the last bit of a package value can depend on the machine that simulated it
     without_response = None
 

@@ -2,20 +2,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from itertools import chain
 from typing import Any
 
 from environment.frameworks.names import PLAN
 from environment.support.platforms import shell_join
 from environment.support.spellings import class_name
+from experiments.designs.attempts import without_implied_attempts
 from experiments.designs.design import option_value
-from experiments.designs.study import DEFAULT_SEED, NESTED, Study, load_study, override, shipped_studies
+from experiments.designs.study import (
+    DEFAULT_SEED,
+    NESTED,
+    Study,
+    load_study,
+    override,
+    shipped_studies,
+    with_implied_kind,
+)
 from experiments.designs.study_files import files_of
 from experiments.designs.study_model import AnswerOptions
 from experiments.settings.coalition_members import members_text
 from experiments.settings.keys import rule_file
-from experiments.settings.plain_names import plain_framework, with_plain_incentive
+from experiments.settings.plain_names import TALKS_PREFIXES, plain_framework, with_plain_incentive
 from experiments.settings.what_ifs import MEMBERS
 from experiments.sweep import compare_study
 
@@ -37,7 +46,7 @@ TYPED_FIELDS = {
 """The fields of a study that the options of ``ceasefire sweep`` give."""
 INCIDENTAL_FIELDS = {
     "name", "title", "question", "own_question", "figure", "outcomes", "arms", "violators", "ukraine_alone",
-    "merge_baselines",
+    "merge_baselines", "monitoring_only",
 }  # fmt: skip
 """The fields that do not affect the estimates in an answer."""
 
@@ -71,19 +80,32 @@ def sweep_again(study: Study) -> str:
 
 def compare_again(study: Study, *more: str) -> str:
     """Return the command ``compare`` that repeats a study, followed by `more`; `sweep_again` if there is none."""
+    return _compare_again(study, study.quantity or _quantity_of_kind(study), more) or sweep_again(study)
+
+
+def _quantity_of_kind(study: Study) -> str:
+    """Return the quantity that a command must name to get a study's kind; empty if its settings do that."""
+    keys = (*without_implied_attempts(study).settings, *study.parameters)
+    return "" if any(key.startswith(TALKS_PREFIXES) for key in keys) else study.declaration.default_quantity
+
+
+def _compare_again(study: Study, quantity: str = "", more: Sequence[str] = ()) -> str:
+    """Return the command ``compare`` that repeats a study with a main quantity; an empty text if there is none."""
     if tuple(study.parameters) != ("framework",):
-        return sweep_again(study)
+        return ""
+    study, kind = without_implied_attempts(study), study.declaration
     names = study.parameters["framework"]
+    usual = with_implied_kind(compare_study(names, study.settings, study.scenario), kind.default_quantity)
     free = {"seed", "days", "precision", "fixed_parameters", "arms", "files", "violators", "quantity"}
+    if not kind.runs_both_baselines and study.ukraine_alone:
+        free |= {"ukraine_alone", "monitoring_only"}
     options = study.answer or AnswerOptions()
     free |= set() if options.reference or options.note else {"answer"}
     if study.own_question:
         free |= {"question", "own_question"}
     free |= set() if study.incentive_runs else {"runs", "incentive_runs"}
-    if compare_study(names, study.settings, study.scenario).model_dump(exclude=free) != study.model_dump(
-        exclude=free
-    ):
-        return sweep_again(study)
+    if usual.model_dump(exclude=free) != study.model_dump(exclude=free):
+        return ""
     words = [
         "ceasefire",
         "compare",
@@ -98,11 +120,11 @@ def compare_again(study: Study, *more: str) -> str:
         words += ["--precision", f"{study.precision:g}"]
     if study.days:
         words += ["--days", repr(study.days).removesuffix(".0")]
-    for quantity in filter(None, [study.quantity, *options.also]):
-        words += ["--quantity", quantity]
+    for name in filter(None, [quantity, *options.also]):
+        words += ["--quantity", name]
     if options.baseline:
         words += ["--baseline", baseline_option(options.baseline)]
-    if study.fixed_parameters:
+    if study.fixed_parameters and kind.draws_parameter_sets:
         words.append("--fixed-parameters")
     if study.arms == NESTED:
         words.append("--split")
@@ -132,7 +154,7 @@ def command_with_runs(
     if study.answer and not (study.answer.reference or study.answer.note):
         fields["answer"] = None
     larger_study = study.model_copy(update=fields)
-    command = compare_again(larger_study)
+    command = _compare_again(larger_study) or sweep_again(larger_study)
     if command == FROM_FILE:
         command = "" if change else _vary_again(larger_study)
     if not command:
@@ -144,11 +166,12 @@ def command_with_runs(
 def command_with_options(study: Study) -> str:
     """Return the command ``sweep --vary`` that gives a study's answer; an empty text if it needs a study file."""
     options = study.answer or AnswerOptions()
-    has_usual_outcomes = study.kind == "talks" or study.outcomes == Study.model_fields["outcomes"].default
+    has_usual_outcomes = study.outcomes == Study.model_fields["outcomes"].default
+    has_usual_outcomes |= bool(study.declaration.default_quantity)  # then they do not choose the answer
     if options.reference or options.note or study.ukraine_alone is False or not has_usual_outcomes:
         return ""
     command = _vary_again(study.model_copy(update={"quantity": None, "answer": None}))
-    words = _question_options(study.quantity or "", study.baseline)
+    words = _question_options(study.quantity or _quantity_of_kind(study), study.baseline)
     for quantity in options.also:
         words += ["--quantity", quantity]
     return command and f"{command} {shell_join(words)}".rstrip()
@@ -187,6 +210,7 @@ def _question_options(quantity: str, baseline: str) -> list[str]:
 
 def _vary_again(study: Study) -> str:
     """Return the command ``sweep --vary`` that repeats a study; an empty text if options cannot describe it."""
+    study = without_implied_attempts(study)
     departures = study.model_dump(exclude_defaults=True).keys() - TYPED_FIELDS - INCIDENTAL_FIELDS
     grid = {key: [*map(option_value, values)] for key, values in study.parameters.items()}
     has_commas = any("," in value for value in chain(*grid.values()))

@@ -49,7 +49,8 @@ def value_packages(settings: Sequence[Setting], negotiations: int, threads: int)
         if any(all(int(setting.values[key]) > 1 for key in later_talks) for setting, _ in missing.values()):
             job += ". Talks after a failed cease-fire may need more; talks.truces=1 avoids them"
     origin = origins.pop() if len(origins) == 1 else "partly precomputed"
-    announce(f"this sweep of talks consists of {job}. Opening package values are {origin}")
+    if missing or negotiations:
+        announce(f"this sweep of talks consists of {job}. Opening package values are {origin}")
     with progress_bar():
         for number, part in enumerate(parts, 1):
             with working_on(Activity(VALUING, number, len(parts))):

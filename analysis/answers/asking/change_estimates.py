@@ -11,6 +11,7 @@ from analysis.answers.main_table import MainTable
 from analysis.answers.number_rows import POINTS, NumberRow
 from analysis.answers.tidy import Selection
 from analysis.estimation.arms import Arm
+from analysis.estimation.chosen_quantity import chosen_quantity
 from analysis.estimation.estimate_table import (
     CONTRIBUTION,
     OWN,
@@ -21,6 +22,7 @@ from analysis.estimation.estimate_table import (
 from analysis.estimation.estimates import NOTHING, Estimate
 from analysis.estimation.estimators import linear_combination
 from analysis.estimation.quantities import ONE_YEAR_SURVIVAL, QUANTITIES, SURVIVAL_TO_HORIZON
+from analysis.estimation.quantity_types import Quantity
 
 BEFORE = "before"
 AFTER = "after"
@@ -53,6 +55,13 @@ class ChangeEstimates:
         )
 
     @property
+    def _main(self) -> Quantity:
+        """The quantity of the main result: survival or, in talks, that of the study."""
+        study = self.facts.study
+        name = study.declaration.default_quantity and chosen_quantity(study)
+        return self.facts.table.measured(name or self.survival)
+
+    @property
     def own_outcomes(self) -> tuple[str, ...]:
         """The outcomes that the user's agents report before the change, after it, or in both cases."""
         return (*self.facts.table.own_outcomes, *self.after.own_outcomes)
@@ -61,7 +70,7 @@ class ChangeEstimates:
         """Return the design point of a framework after one of the changes."""
         return point * len(self.changes) + change
 
-    def move(self, key: str, change: int, arms: Sequence[tuple[int, str]]) -> Estimate:
+    def move(self, key: str | Quantity, change: int, arms: Sequence[tuple[int, str]]) -> Estimate:
         """Estimate how a change moves the level of one arm, or the difference between two."""
         before = [self.facts.table.points[point].arms[arm] for point, arm in arms]
         after = [self.after.points[self.changed(point, change)].arms[arm] for point, arm in arms]
@@ -96,12 +105,12 @@ class ChangeEstimates:
     def before(self) -> Estimate:
         """The main result without any change."""
         first, second = (self.facts.table.points[point].arms[arm] for point, arm in self.answer_arms)
-        return linear_combination(self.survival, [first], [second])
+        return linear_combination(self._main, [first], [second])
 
     @cached_property
     def moves(self) -> list[Estimate]:
         """How far each change moves the main result."""
-        return [self.move(self.survival, change, self.answer_arms) for change in range(len(self.changes))]
+        return [self.move(self._main, change, self.answer_arms) for change in range(len(self.changes))]
 
     @cached_property
     def ranked(self) -> list[int]:
