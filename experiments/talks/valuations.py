@@ -15,9 +15,9 @@ from experiments.talks.engine import worth_of
 from experiments.talks.setting import Setting
 from experiments.talks.worth import VALUING, Job, ProgressCallback
 
-NEGOTIATION_SECONDS = 0.35
+NEGOTIATION_SECONDS = 0.2
 """The processor time of a default run of talks on a 2 GHz core."""
-ATTEMPT_SECONDS = 0.17
+ATTEMPT_SECONDS = 0.09
 """The same for a run with only one attempt."""
 
 
