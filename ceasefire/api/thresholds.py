@@ -13,8 +13,8 @@ from environment.errors import BadInput
 from environment.frameworks.framework import Framework
 from environment.frameworks.names import PLAN
 from environment.support.plain_values import plain_arguments
-from experiments.designs.asked_question import THRESHOLD
-from experiments.designs.study_model import HEADLINE_RUNS, Study
+from experiments.designs.study import with_implied_kind
+from experiments.designs.study_model import Study
 from experiments.designs.targets import values_to_try
 
 if TYPE_CHECKING:
@@ -106,12 +106,12 @@ def threshold_study(
 ) -> Study:
     """Return the sweep that `threshold` runs for these arguments."""
     fields = {
-        "name": THRESHOLD,
+        "name": "threshold",
         "title": "The value at which a target is met",
         "framework": framework,
-        "runs": HEADLINE_RUNS,
         "comparison": "shared",
         "parameters": {str(setting): values_to_try(setting, within)},
         "target": target,
     }
-    return study_from_fields(fields)
+    study = with_implied_kind(study_from_fields(fields), target.get("quantity"))
+    return study.model_copy(update={"runs": study.declaration.headline_runs})

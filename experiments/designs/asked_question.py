@@ -22,8 +22,6 @@ COMPARE, COMPARE_QUESTION = (
 )
 CHOICE, CHOICE_QUESTION = "choice", "How does the chosen option fare?"
 """The name and the question of the study that a design writes for its choice."""
-THRESHOLD = "threshold"
-"""The name of the study that `ceasefire.threshold` runs."""
 LONGEST_QUESTION = 4000
 
 

@@ -27,6 +27,10 @@ type Resolver = Callable[..., Any]
 type SettingsAlone = Callable[[Any, dict[str, Any]], dict[str, Any]]
 """Turns a resolved design point and its settings into the settings of its baseline of Ukraine alone."""
 
+DEFAULT_RUNS = 400
+"""Runs per design point and arm of a study that names no number: 100 parameter sets."""
+HEADLINE_RUNS = 2000
+"""Runs of a comparison, a briefing and the published studies: four for each of the 500 parameter sets."""
 NO_REPLAY = (
     "the events of talks cannot be counted, as talks are not replayed from a folder; "
     "`ceasefire talks --all --replication N` prints those of one negotiation"
@@ -109,6 +113,8 @@ class StudyKind(ABC):
     """Whether results read every column of the runs at once, instead of those that each quantity needs."""
     has_packages: bool
     """Whether the terms of a package can change the cease-fire that `ceasefire_of` returns."""
+    headline_runs: int
+    """The default runs per case of a threshold."""
     most_runs: int
     """The runs per case at which ``--margin`` gives up, unless the user sets another limit."""
     fixed_error: str
@@ -221,7 +227,8 @@ class Ceasefires(StudyKind):
     draws_parameter_sets = True
     reads_all_columns = False
     has_packages = False
-    most_runs, fixed_error = 100_000, ""
+    headline_runs, most_runs = HEADLINE_RUNS, 100_000
+    fixed_error = ""
     tolerance = 0.0
     without_response = staticmethod(scenarios.without_response)
 
@@ -302,7 +309,7 @@ class Talks(StudyKind):
     draws_parameter_sets = False
     reads_all_columns = True
     has_packages = True
-    most_runs = 2000
+    headline_runs, most_runs = DEFAULT_RUNS, HEADLINE_RUNS
     fixed_error = "More runs do not reduce the error of the package values, but a larger worth.runs does."
     tolerance = 1e-10  # the last bit of a package value can depend on the machine that simulated it
     without_response = None

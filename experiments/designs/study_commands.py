@@ -15,6 +15,7 @@ from experiments.designs.study import (
     DEFAULT_SEED,
     NESTED,
     Study,
+    answer_title,
     load_study,
     override,
     shipped_studies,
@@ -101,7 +102,7 @@ def _compare_again(study: Study, quantity: str = "", more: Sequence[str] = ()) -
         free |= {"ukraine_alone", "monitoring_only"}
     options = study.answer or AnswerOptions()
     free |= set() if options.reference or options.note else {"answer"}
-    if study.own_question:
+    if study.own_question or not answer_title(study):
         free |= {"question", "own_question"}
     free |= set() if study.incentive_runs else {"runs", "incentive_runs"}
     if usual.model_dump(exclude=free) != study.model_dump(exclude=free):

@@ -12,6 +12,7 @@ import pytest
 
 import ceasefire
 from ceasefire.api import margin
+from environment.errors import notice
 from environment.support.platforms import shell_split
 from experiments.talks import engine, run_cache
 from tests.support.command_line import ceasefire as command
@@ -143,6 +144,7 @@ def test_the_parts_of_a_job_array_join_to_the_whole(kind):
 @pytest.mark.parametrize("kind", KINDS)
 @pytest.mark.parametrize("question", QUESTIONS)
 def test_a_margin_adds_runs_until_it_is_met_or_says_that_it_is_not(kind, question, monkeypatch):
+    notice.cache_clear()
     monkeypatch.setattr(margin, "DEFAULT_RUNS", 8)
     monkeypatch.setattr(margin, "ROUNDING", 4)
     short = command(*typed(kind, question, runs=16), "--margin", "1", "--out", "short")

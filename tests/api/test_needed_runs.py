@@ -77,6 +77,34 @@ def test_a_reworded_question_changes_no_run():
     assert other.model_copy(update={"question": usual.question}) == usual
 
 
+def test_talks_have_fewer_runs_by_default_but_keep_those_of_a_users_study():
+    goal = {"quantity": LASTING, "at_least": 0.5}
+    assert configured(comparison((), {}), quantity=LASTING).runs == 400
+    assert threshold_study("reliability", goal, None, "plan").runs == 400
+    for name in ("compare", "choice", "threshold"):
+        assert (
+            configured(parse_study(GRID | {"name": name, "runs": 2000}, "test"), quantity=LASTING).runs
+            == 2000
+        )
+
+
+@pytest.mark.parametrize(
+    ("setting", "target", "said"),
+    [
+        ("talks.pressure", {"survival": 0.5}, "a quantity of the talks with at_least"),
+        ("talks.pressure", {"matches": "snapback"}, "a quantity of the talks with at_least"),
+        ("talks.pressure", {"quantity": "cost", "at_most": 1}, "a quantity of the talks: agreed"),
+        ("talks.pressure", {"quantity": LASTING, "at_least": 50}, "did you mean '0.5'"),
+        ("talks.presure", {"quantity": LASTING, "at_least": 0.5}, "did you mean 'talks.pressure'"),
+        ("talks.protocol", {"quantity": LASTING, "at_least": 0.5}, "a numeric setting"),
+    ],
+)
+def test_a_threshold_that_talks_cannot_have_is_refused(setting, target, said, tmp_path):
+    with pytest.raises(BadInput, match=said):
+        ceasefire.threshold(setting, **target, out=tmp_path / "out")
+    assert not any(tmp_path.iterdir())
+
+
 @pytest.mark.parametrize(
     ("fields", "expected"),
     [

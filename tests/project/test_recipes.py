@@ -82,10 +82,10 @@ def apply(number: int, folder: Path) -> None:
 
 @pytest.fixture(scope="module")
 def changed(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return a copy of the repository with every recipe applied, except the one that adds a parameter."""
+    """Return a copy of the repository with every recipe applied, except those that need a copy of their own."""
     folder = tree(tmp_path_factory.mktemp("tree"))
     for number in RECIPES:
-        if number != WITH_PARAMETER:
+        if number not in OWN_COPIES:
             apply(number, folder)
     return folder
 
@@ -95,6 +95,14 @@ def with_parameter(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return a copy with only the parameter added, because it must keep the digests that other recipes change."""
     folder = tree(tmp_path_factory.mktemp("tree"))
     apply(WITH_PARAMETER, folder)
+    return folder
+
+
+@pytest.fixture(scope="module")
+def with_issue(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return a copy with only the issue added, because that raises the model version."""
+    folder = tree(tmp_path_factory.mktemp("tree"))
+    apply(WITH_ISSUE, folder)
     return folder
 
 
@@ -174,7 +182,15 @@ def check_quantity(printed: list[str]) -> None:
     assert re.search(r"\b1 passed", tested), tested
 
 
-WITH_PARAMETER = 1
+def check_issue(printed: list[str]) -> None:
+    one, compared = map(json.loads, printed)
+    assert one["outcomes"]["agreed_prisoners"] == "exchanged"
+    shares = {row["quantity"]: row["estimate"] for row in compared["tidy"]}
+    assert shares["agreed_prisoners_exchanged"] > shares["agreed_prisoners_held"]
+
+
+WITH_PARAMETER, WITH_ISSUE = 1, 7
+OWN_COPIES = {WITH_PARAMETER: "with_parameter", WITH_ISSUE: "with_issue"}
 RECIPES = {
     1: check_rule,
     2: check_framework,
@@ -182,6 +198,7 @@ RECIPES = {
     4: check_outcome,
     5: check_party,
     6: check_quantity,
+    7: check_issue,
 }
 
 
@@ -192,7 +209,7 @@ RECIPES = {
 def test_a_recipe_has_its_documented_effect(
     number: int, compiled: bool, request: pytest.FixtureRequest
 ) -> None:
-    folder = request.getfixturevalue("with_parameter" if number == WITH_PARAMETER else "changed")
+    folder = request.getfixturevalue(OWN_COPIES.get(number, "changed"))
     RECIPES[number](list(follow(number, folder, compiled)))
 
 
