@@ -24,15 +24,17 @@ class Kind(NamedTuple):
     """What a user types to ask about one kind of study."""
 
     quantity: str
+    risk: str
     setting: str
     values: tuple[float, float]
     options: str
 
 
 KINDS = {
-    "cease-fires": Kind("survival", "reliability", (0.1, 0.9), "--days 120"),
+    "cease-fires": Kind("survival", "war_risk", "reliability", (0.1, 0.9), "--days 120"),
     "talks": Kind(
         "lasting_agreement",
+        "talks_war_risk",
         "talks.pressure",
         (0, 0.8),
         "--set talks.on_the_table=line --set russia_position=flexible --set worth.runs=2",
@@ -42,6 +44,7 @@ QUESTIONS = {
     "sweep": "sweep --vary {setting}={low},{high} --quantity {quantity}",
     "what-if": "compare plan --change {setting}={high} --quantity {quantity}",
     "threshold": "sweep threshold.toml",
+    "design": "design --vary framework=plan,snapback --quantity {quantity} --limit {risk}=5% --draws 0",
 }
 THRESHOLD = """
 parameters = {{ "{setting}" = [{low}, {high}] }}
@@ -57,8 +60,8 @@ def in_empty_folder(tmp_path, monkeypatch):
 
 def typed(kind, question, runs=12):
     """Return the words of a question, and write any file that they name."""
-    quantity, setting, (low, high), options = KINDS[kind]
-    gaps = {"quantity": quantity, "setting": setting, "low": low, "high": high}
+    quantity, risk, setting, (low, high), options = KINDS[kind]
+    gaps = {"quantity": quantity, "risk": risk, "setting": setting, "low": low, "high": high}
     Path("threshold.toml").write_text(THRESHOLD.format(**gaps), encoding="utf-8")
     return f"{QUESTIONS[question].format(**gaps)} {options} --runs {runs} --workers 1".split()
 
@@ -84,10 +87,12 @@ def cases(routine):
     ]
 
 
+@pytest.mark.skipif(sys.platform == "win32", reason="needs POSIX signals")
 @pytest.mark.parametrize(("kind", "question"), cases(routine=("talks", "what-if")))
 def test_a_killed_question_resumes_reopens_verifies_and_gives_equal_documents(kind, question, tmp_path):
-    words = typed(kind, question)
-    answer = printed(*words, "--out", "whole")
+    words = typed(kind, question, runs=40 if question == "design" else 12)  # the fewest that a design takes
+    answer = printed(*words, "--out", "out")
+    Path("out").rename("whole")
 
     # The kill leaves one shard to do, which in a what-if is one after the change.
     shards = len([*Path("whole").rglob("*.parquet")]) - 1
@@ -142,7 +147,7 @@ def test_the_parts_of_a_job_array_join_to_the_whole(kind):
 
 @pytest.mark.long
 @pytest.mark.parametrize("kind", KINDS)
-@pytest.mark.parametrize("question", QUESTIONS)
+@pytest.mark.parametrize("question", ["sweep", "what-if", "threshold"])
 def test_a_margin_adds_runs_until_it_is_met_or_says_that_it_is_not(kind, question, monkeypatch):
     notice.cache_clear()
     monkeypatch.setattr(margin, "DEFAULT_RUNS", 8)
