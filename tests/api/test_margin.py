@@ -59,7 +59,7 @@ def test_the_limit_of_runs_is_kept_and_reported():
         lambda: compare(margin=float("nan")),
         lambda: compare(margin=1, precision=0.1),
         lambda: compare(margin=1, assumptions=True),
-        lambda: sweep("commitment", margin=1),
+        lambda: sweep("commitment", margin=1, quantity="days_at_war"),
         lambda: sweep(GRID, margin=1, posterior=4),
     ],
 )
