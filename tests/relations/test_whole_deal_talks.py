@@ -90,11 +90,19 @@ def test_a_renamed_copy_of_the_plan_gives_the_same_gains():
 
 
 @pytest.mark.parametrize("size", SIZES)
-def test_an_empty_promise_has_the_outcomes_and_the_room_for_a_deal_of_ukraine_alone(size):
+def test_an_empty_promise_has_the_outcomes_of_ukraine_alone(size):
     """They are not quite equal, since binding Ukraine slightly changes one or two runs in a thousand."""
     empty = table_of(PLAN, EMPTY | size)[0, :-1][without_partners_terms(size)]
     assert empty[:, :GUARDED] == pytest.approx(table_of(ALONE, size)[0, :-1, :GUARDED], rel=1e-3)
-    rooms = [each.min(axis=1).max() for each in (gains(PLAN, EMPTY | size), gains(ALONE, size))]
+
+
+@pytest.mark.parametrize("size", SIZES)
+def test_an_empty_promise_leaves_the_room_for_a_deal_of_ukraine_alone(size):
+    rooms = []
+    for guarantee, settings in ((PLAN, EMPTY | size), (ALONE, size)):
+        table = table_of(guarantee, settings).copy()
+        table[:, -1] = table_of()[:, -1]  # a few unsigned runs would decide which package is best
+        rooms.append(likeliest(guarantee, settings, table).gains(AREA)[:, :2].min(axis=1).max())
     assert rooms[0] == pytest.approx(rooms[1], abs=0.01)
 
 
