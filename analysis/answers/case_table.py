@@ -7,11 +7,15 @@ from functools import cached_property
 from typing import NamedTuple
 
 from analysis.answers.asking.experiment import Experiment
-from analysis.answers.number_rows import Case, NumberRow
+from analysis.answers.number_rows import Case, NumberRow, effect_rows
+from analysis.answers.stated_effects import rival_pairs
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.estimation.factorial import Effect, Factorial, Place
+from analysis.estimation.factorial import Effect, Factorial, Place, moved
 from analysis.estimation.reported import NOTHING, Estimate
 from analysis.estimation.verdicts import Difference
+
+MOST_ROWS = 40
+"""The most design points in a table. A note says how to get the others."""
 
 
 class TableCase(NamedTuple):
@@ -29,7 +33,7 @@ class CaseTable:
     """The cases in which a quantity is shown. The design decides the reference row, and never the results.
 
     Without factors, the reference is the baseline that is asked for, or else the nearest. Guarantees in talks are
-    compared with Ukraine alone.
+    compared with Ukraine alone. Cases that move Ukraine alone each have their own reference among frameworks.
     """
 
     def __init__(self, experiment: Experiment, factorial: Factorial, baseline: str = "") -> None:
@@ -38,6 +42,8 @@ class CaseTable:
         self._asked_baseline = baseline
         self.factorial = factorial
         self.points = [TableCase(place) for place in factorial.layout.cells]
+        if self.within_cases is not None:
+            self.points.sort(key=lambda case: self.start_of(case.place))
 
     @cached_property
     def start(self) -> Place:
@@ -48,6 +54,26 @@ class CaseTable:
             levels.append(factor.levels[-1] if ends_as_reported else 0)
         known = self.factorial.known
         return tuple(levels) if tuple(levels) in known else next(iter(known))
+
+    @cached_property
+    def within_cases(self) -> int | None:
+        """The factor of the frameworks, if they are crossed with cases that move Ukraine alone; otherwise None."""
+        keys = [factor.key for factor in self._factors]
+        is_crossed = "framework" in keys and len(keys) > 1 and len(self.factorial.layout.cells) <= MOST_ROWS
+        selection = self.factorial.measure.selection
+        is_level = bool(self.factorial.known) and not (selection.baseline or selection.arm)
+        if not (is_crossed and is_level) or any(factor.has_reference for factor in self._factors):
+            return None
+        factor = keys.index("framework")
+        alone = self.factorial.selecting(arm=UKRAINE_ALONE).known
+        levels = {level for place, level in alone.items() if place[factor] == self.start[factor]}
+        return factor if len(levels) > 1 and len(self._factors[factor].levels) > 1 else None
+
+    def start_of(self, place: Place) -> Place:
+        """Return the design point with which another is compared: the `start`, or the same framework in its case."""
+        if self.within_cases is None:
+            return self.start
+        return moved(place, {self.within_cases: self.start[self.within_cases]})
 
     def arms_at(self, place: Place) -> list[str]:
         """Return the baselines with which a design point can be compared, the nearest first."""
@@ -85,8 +111,12 @@ class CaseTable:
 
     @cached_property
     def baselines(self) -> list[TableCase]:
-        """The baselines of the `start`."""
-        return [TableCase(self.start, arm) for arm in self.arms_at(self.start)]
+        """The baselines of the `start`, with Ukraine alone in every case that has its own reference."""
+        first = [TableCase(self.start, arm) for arm in self.arms_at(self.start)]
+        starts = dict.fromkeys(self.start_of(case.place) for case in self.points)
+        others = [TableCase(place, UKRAINE_ALONE) for place in starts if place != self.start]
+        others = [case for case in others if case.place in self.factorial.known]
+        return [*first[:1], *others, *first[1:]]
 
     @cached_property
     def reference(self) -> TableCase:
@@ -121,17 +151,18 @@ class CaseTable:
     def difference(self, case: TableCase) -> Difference | None:
         """Return the paired difference of a case from the `reference`; None for that itself."""
         reference, factorial = self.reference, self.factorial
-        if case == reference:
+        start = self.start_of(case.place)
+        if case == reference or (not reference.arm and case == TableCase(start)):
             return None
-        if case.place not in factorial.known:
+        if case.place not in factorial.known or (not reference.arm and start not in factorial.known):
             return Difference(NOTHING)
         if reference.arm:
             return self.over_baseline(case, reference.arm)
         if case.arm:
             gain = self.over_baseline(TableCase(case.place), case.arm)
             return gain._replace(estimate=gain.estimate.times(-1))
-        change = factorial.simultaneous([case.place], [self.start], self.comparisons(case.place))
-        return Difference(change, factorial.small_amount([self.start]))
+        change = factorial.simultaneous([case.place], [start], self.comparisons(case.place))
+        return Difference(change, factorial.small_amount([start]))
 
     def over_baseline(self, case: TableCase, arm: str) -> Difference:
         """Return a case minus a baseline at the same design point, as one of the `baseline_comparisons`."""
@@ -149,7 +180,7 @@ class CaseTable:
 
         If only one factor differs, it is that of the factor's effect, so that the comparison has one verdict.
         """
-        changed = [index for index, level in enumerate(place) if level != self.start[index]]
+        changed = [index for index, level in enumerate(place) if level != self.start_of(place)[index]]
         if len(changed) == 1 and changed[0] in self._effects_at_start:
             return self._effects_at_start[changed[0]].comparisons
         return len(self.points) - 1
@@ -168,18 +199,24 @@ class CaseTable:
         """Yield those differences for ``answer.csv`` that are no change from the reference of a single factor."""
         factorial, reference = self.factorial, self.reference
         heads = ", ".join(factor.head for factor in self._factors)
-        labels = ", ".join(
-            factor.labels[level] for factor, level in zip(self._factors, self.start, strict=True)
-        )
-        start = reference.arm or f"{heads}: {labels}"
         points = [TableCase(place) for place in factorial.layout.exported_cells if not self._is_listed(place)]
         for case in (*points, *self.baselines):
             if difference := self.difference(case):
-                columns, versus = self._columns(case), self._columns(reference)
+                place = self.start_of(case.place)
+                labels = ", ".join(
+                    factor.labels[level] for factor, level in zip(self._factors, place, strict=True)
+                )
+                start = reference.arm or f"{heads}: {labels}"
+                columns, versus = self._columns(case), self._columns(TableCase(place, reference.arm))
                 yield NumberRow.gap(columns, factorial.measure, difference.estimate, start, versus)
+        for pair in () if reference.arm else rival_pairs(factorial):
+            yield from effect_rows(factorial, factorial.between(factorial.effects[:1], *pair))
 
     def _columns(self, case: TableCase) -> Case:
-        return {"framework": case.arm} if case.arm else self.factorial.layout.cells[case.place].columns
+        columns = self.factorial.layout.cells[case.place].columns
+        if not case.arm:
+            return columns
+        return {**({} if self.within_cases is None else columns), "framework": case.arm}
 
     def _is_listed(self, place: Place) -> bool:
         """Return whether `change_rows` has the difference of a design point from the reference."""

@@ -10,7 +10,7 @@ from itertools import chain
 from analysis.answers.advice import advice_notes
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.asking.shared_agreements import SharedAgreements
-from analysis.answers.case_table import CaseTable, TableCase
+from analysis.answers.case_table import MOST_ROWS, CaseTable, TableCase
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_notes import exhibit_of
 from analysis.answers.exhibit_table import ExhibitTable, Row, StackedTable
@@ -22,7 +22,7 @@ from analysis.answers.other_outcomes import (
     other_outcomes,
 )
 from analysis.answers.patterns import AVERAGED, Pattern, change_line
-from analysis.answers.stated_effects import MOST_LINES, stated_effects
+from analysis.answers.stated_effects import MOST_LINES, effects_of_best, stated_effects
 from analysis.estimation.factorial import Effect, Factor, Factorial, Place, evenly_chosen
 from analysis.estimation.quantities import RELATIVE_QUANTITIES
 from analysis.estimation.talks_quantities import LASTING
@@ -32,8 +32,7 @@ from analysis.wording.number_format import NumberFormat
 from analysis.wording.phrases import capital
 from environment.support.formatting import listed
 
-MOST_ROWS = 40
-"""The most design points in a table. A note says how to get the others."""
+WITHIN_CASES = "Each framework is compared within its case, because the cases also differ with Ukraine alone."
 WHICH_GUARANTEE = "Which guarantee gives a peace that is signed and lasts?"
 RATES = "Rates count only while a cease-fire lasts."
 
@@ -61,8 +60,14 @@ class Comparison:
     @cached_property
     def effects(self) -> list[Effect]:
         """The comparisons that the result states, the leading one first."""
+        if self._has_many_guarantees and self.factorial.effects:
+            return effects_of_best(self.factorial, 0, self.factorial.effects[:1])[:1]
         effects = stated_effects(self.factorial)
         return effects[:1] if self.cases.reference.arm else effects
+
+    @property
+    def _has_many_guarantees(self) -> bool:
+        return self.cases.compares_guarantees and len(self.factorial.known) > 2
 
     @cached_property
     def leading_difference(self) -> Difference | None:
@@ -121,10 +126,10 @@ class Comparison:
 
     @cached_property
     def _stated_places(self) -> list[Place]:
-        """The cases that the result compares with a baseline: of several guarantees, the best and the worst."""
+        """The cases that the result compares with a baseline: the best guarantee and, of two, the other."""
         known = self.factorial.known
         ranked = sorted(known, key=known.__getitem__, reverse=self._measure.better != "lower")
-        return list(dict.fromkeys([ranked[0], ranked[-1]]))
+        return ranked[:1] if self._has_many_guarantees else ranked
 
     def _effect_line(
         self, effect: Effect, numbers: NumberFormat, further: Mapping[str, str] | None = None
@@ -327,6 +332,8 @@ class Comparison:
     def notes(self) -> list[str]:
         """Return the notes that follow from the comparisons."""
         notes = [*self._selection_warnings(), *self._riskless_notes()]
+        if self.cases.within_cases is not None:
+            notes.append(WITHIN_CASES)
         if len(self.cases.points) > MOST_ROWS:
             notes.append(
                 f"The table has {MOST_ROWS} of {len(self.cases.points):,} cases; answer.csv has all."

@@ -111,6 +111,11 @@ class Exhibit:
         return [part for part in parts if part.lines]
 
     @property
+    def boxed_lines(self) -> list[str]:
+        """The lines of all parts above and below the table."""
+        return [line for part in (*self.above(), *self.below()) for line in part.lines]
+
+    @property
     def tables(self) -> list[Sequence[Sequence[str]]]:
         """The tables that have rows, each with its headings as its first row."""
         return [[self.heads, *self.rows], *self.further_tables] if self.rows else []

@@ -8,7 +8,7 @@ from textwrap import indent
 
 from analysis.answers.exhibit import METHOD, Exhibit, Part
 from analysis.formats.tables import MARKS, markdown_table
-from analysis.wording.notes import words_and_command
+from analysis.wording.notes import LocalAdvice, words_and_command
 
 LIST_MARK = re.compile(r"^(\d*)((?<=\d)[.)]|(?<!\d)[-+])(?= |$)")
 """Matches what would begin a list at the start of a line."""
@@ -20,13 +20,17 @@ def answer_markdown(answers: Sequence[Exhibit], chart: str = "") -> list[str]:
     paragraphs = _boxed(first, "#")
     if chart:
         paragraphs.append(f"![The chart, {chart}]({chart})")
-    paragraphs += map(_paragraph, first.advice)
+    paragraphs += _advice(first)
     for answer in further:
-        paragraphs += [*_boxed(answer, "##"), *map(_paragraph, answer.advice)]
+        paragraphs += [*_boxed(answer, "##"), *_advice(answer)]
     method = dict.fromkeys(line for answer in answers for line in answer.method)
     if method:
         paragraphs += [f"## {METHOD}", _bullets(method)]
     return paragraphs
+
+
+def _advice(answer: Exhibit) -> list[str]:
+    return [_paragraph(line) for line in answer.advice if not isinstance(line, LocalAdvice)]
 
 
 def _boxed(answer: Exhibit, heading: str) -> list[str]:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.reproduction import Reproduction
+from analysis.charts.heading import below_exhibit
 from analysis.formats.word_document import BODY, GAP, HEADING, ITEM, TITLE, WordDocument, text_height
 from environment.errors import BadInput
 from environment.support.formatting import listed
@@ -19,7 +20,8 @@ if TYPE_CHECKING:
 
 LIMITS = (
     "These numbers come from a simulation. Do not use them as real odds of war, for military planning, or as evidence "
-    "that a commitment is safe. {own} The model leaves out casualties and nuclear escalation."
+    "that a commitment is safe. {own} The model leaves out casualties and nuclear escalation. "
+    "An AI language model chose most of its assumptions, without expert review."
 )
 """The limits that apply to every result. ``{own}`` stands for those of its kind."""
 AUTHORS = "The Ceasefire authors"
@@ -59,7 +61,8 @@ def memo_content(entries: Sequence[MemoEntry], title: str = "") -> bytes:
         document.add_box(entry.answer)
         if entry.answer.rows:
             closing_height = sum(text_height(" ".join(each)) + GAP for each in statements)
-            document.add_chart(entry.plot, reserved=0 if has_several else closing_height)
+            with below_exhibit(entry.answer.boxed_lines):
+                document.add_chart(entry.plot, reserved=0 if has_several else closing_height)
         else:
             document.add_text("")
         if has_several:

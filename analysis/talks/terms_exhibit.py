@@ -9,7 +9,7 @@ from functools import cached_property
 from analysis.answers.advice import advice_notes
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.asking.shared_agreements import PointPair
-from analysis.answers.comparison import MOST_ROWS
+from analysis.answers.case_table import MOST_ROWS
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_notes import exhibit_of
 from analysis.answers.exhibit_table import ExhibitTable, Row

@@ -5,6 +5,7 @@ from __future__ import annotations
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.case_table import CaseTable
 from analysis.answers.exhibit import Exhibit
+from analysis.charts.heading import not_said_above
 from analysis.charts.survival import draw_incidence
 from analysis.estimation.distinct_labels import distinct_labels
 from analysis.estimation.estimate_table import OWN
@@ -15,7 +16,8 @@ def incidence_files(experiment: Experiment, exhibit: Exhibit) -> dict[str, bytes
     """Return the files of the chart by name. Its notes are those of the `exhibit` about the endings."""
     table = CaseTable(experiment, experiment.factorial("survival"))
     known = [case for case in table.points if case.place in table.factorial.known]
-    cases = [*dict.fromkeys([known[0], known[-1], *table.baselines])]
+    baselines = [case for case in table.baselines if case.place == table.start]
+    cases = [*dict.fromkeys([known[0], known[-1], *baselines])]
     heading = ", ".join(factor.heading for factor in experiment.layout.factors)
     labels = [
         f"{heading}: {table.label(case)}" if heading and not case.arm else table.label(case) for case in cases
@@ -29,4 +31,6 @@ def incidence_files(experiment: Experiment, exhibit: Exhibit) -> dict[str, bytes
     if known[2:]:
         notes.append("Of the cases, only the first and the last are drawn.")
     size = f"Simulation ({experiment.facts.size}), not a forecast."
-    return draw_incidence(curves, " ".join([*notes, *exhibit.conditions, *exhibit.caveats, size]))
+    return draw_incidence(
+        curves, " ".join([*notes, *not_said_above([*exhibit.conditions, *exhibit.caveats]), size])
+    )

@@ -137,7 +137,7 @@ def _documents(
         files |= {f"tables/{name}{ending}": table for ending, table in exported(frame).items()}
     files["tables.xlsx"] = workbook({**{section.name: section.frame for section in sections}, **further})
 
-    charts = {section.chart.name: section.chart for section in sections if section.chart}
+    charts = {chart.name: chart for section in sections if (chart := section.boxed_chart)}
     shown = vars(text) | {
         "heading": sections[0].exhibit.question if sections else text.title,
         "sections": [*map(_shown, sections)],

@@ -12,6 +12,7 @@ import pandas as pd
 
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.number_rows import NumberRow
+from analysis.charts.heading import below_exhibit
 from analysis.formats.answer_table import rows_and_table
 from analysis.formats.rendering import Drawing
 from analysis.results.changes import stored_changes
@@ -61,14 +62,23 @@ class Section:
     @cached_property
     def chart(self) -> Drawing | None:
         """The result's chart; None if nothing can be drawn."""
+        return self._drawn(("svg", "png", "pdf"))
+
+    @cached_property
+    def boxed_chart(self) -> Drawing | None:
+        """The `chart` for a page that has the exhibit above it, which its notes then do not repeat."""
+        with below_exhibit(self.exhibit.boxed_lines):
+            return self._drawn(("svg",))
+
+    def _drawn(self, kinds: Sequence[str]) -> Drawing | None:
         try:
-            files = self._chart_files()
+            files = self._chart_files(kinds)
         except CeasefireError:  # too few runs, or too many cases
             return None
         return Drawing(PurePosixPath(next(iter(files))).stem, "", files)
 
-    def _chart_files(self) -> dict[str, bytes]:
-        files = self.result.figure_files()
+    def _chart_files(self, kinds: Sequence[str]) -> dict[str, bytes]:
+        files = self.result.figure_files(kinds)
         return {self.name + PurePosixPath(name).suffix: content for name, content in files.items()}
 
 
@@ -78,7 +88,7 @@ class Endings(Section):
 
     results: ExperimentResults
 
-    def _chart_files(self) -> dict[str, bytes]:
+    def _chart_files(self, kinds: Sequence[str]) -> dict[str, bytes]:
         return incidence_files(self.results._experiment(), self.exhibit)
 
 

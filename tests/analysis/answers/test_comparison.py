@@ -9,6 +9,7 @@ import pytest
 from matplotlib.figure import Figure
 from matplotlib.text import Text
 
+import ceasefire
 from analysis.answers.exhibit_table import REFERENCE, SAME, UNCLEAR
 from analysis.answers.patterns import Pattern
 from analysis.estimation.over_assumptions import OverAssumptions
@@ -23,6 +24,7 @@ from experiments.settings.scenario import resolve
 from tests.support.exhibits import NUMBER, number_in, statements
 from tests.support.fixed_runs import fixed_sweep
 from tests.support.invented_results import exact_sweep, invented
+from tests.support.small_sweep import run_here
 from tests.support.toy_designs import toy_results, with_outcomes
 
 FACTORS = {
@@ -190,14 +192,38 @@ def test_a_turn_in_a_grid_follows_the_line_on_its_case():
     assert patterns[:4] == [Pattern.RAISES, Pattern.PEAKS] * 2 and len(statements(lines[0])) == 1
 
 
-def test_of_many_frameworks_the_best_and_the_worst_are_named():
+def test_of_many_frameworks_the_best_is_compared_with_the_plan_and_the_runner_up():
     design = {"frameworks": ["snapback", "multi-tier", "ad-hoc", "collective-defence"]}
     exhibit = invented(design, (100, 0, 0.004), (0, 0, 0.004), (0, 400, 0.004), (800, 0, 0.004)).answer()
     assert exhibit.results == [
         "Changing the framework from the plan to collective defence raises one-year survival from 50% to 70%.",
-        "Changing the framework from the plan to ad hoc responses lowers one-year survival from 50% to 40%.",
+        "Changing the framework from snapback to collective defence raises one-year survival from 52% to 70%.",
     ]
     assert "Under snapback, the risk of direct war is zero by assumption." in exhibit.caveats
+
+
+@pytest.mark.slow
+def test_frameworks_are_compared_within_each_case_that_moves_ukraine_alone(tmp_path, monkeypatch):
+    monkeypatch.setattr("experiments.sweep.run_rounds", run_here)
+    experts = {"Hawk": {"bad_faith": 0.6}, "Dove": {"reliability": 0.9}}
+    small = {"runs": 40, "days": 120, "workers": 1, "progress": False, "figures": False}
+    study = ceasefire.Study(frameworks=["plan", "snapback"], named={"expert": experts})
+    results = ceasefire.sweep(study, out=tmp_path / "both", **small)
+    rows, numbers = {row[0]: row for row in results.answer().rows}, answer_table(results.answer())
+    for expert, settings in experts.items():
+        alone = ceasefire.sweep(
+            {"framework": ["plan", "snapback"]}, tmp_path / expert, settings=settings, **small
+        )
+        survival = 100 * alone.tidy("survival", "survival_ukraine_alone")["estimate"].to_numpy()
+        assert rows[f"the plan, {expert}"][2] == REFERENCE
+        assert number_in(rows[f"Ukraine alone (the plan, {expert})"][1]) == pytest.approx(
+            survival[1], abs=0.51
+        )
+        gap = survival[2] - survival[0]
+        cell = rows[f"snapback, {expert}"][2]
+        assert (0 if cell == SAME else number_in(cell)) == pytest.approx(gap, abs=0.51)
+        listed = numbers[(numbers["framework"] == "snapback") & (numbers["expert"] == expert)]
+        assert np.isclose(listed["estimate"], gap).any()
 
 
 def test_a_second_factor_is_averaged_unless_it_interacts():
