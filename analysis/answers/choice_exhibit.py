@@ -1,12 +1,13 @@
-"""Build the exhibit of a choice: the frontier, what each term adds, and how it fares under other assumptions."""
+"""Build the exhibit of a choice: the frontier, and what each term adds."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, fields, replace
 from functools import cached_property
+from typing import Any
 
-from analysis.answers.choice_options import ReportedOptions, Standing, bound_words
+from analysis.answers.choice_options import ReportedOptions, Standing
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.exhibit_notes import exhibit_of
 from analysis.answers.exhibit_table import Column, ExhibitTable, Row
@@ -21,18 +22,18 @@ from analysis.estimation.verdicts import Difference
 from analysis.estimation.vocabulary import Measure
 from analysis.wording.notes import Note, Rank
 from analysis.wording.number_format import NumberFormat
+from analysis.wording.setting_words import setting_name
 from environment.support.formatting import MISSING, counted, filled, format_percent, listed
 from experiments.designs.option_studies import REFERENCE
 
 QUESTION = "What should we choose?"
 HEAD_LETTERS = 22
-MOST_COLUMNS = 2
 NOTABLE_BREACH = 0.05
 """The share of sets of assumptions from which breaking a limit is a warning."""
 BELIEF = Note("Russia believes the terms, and any gain from them rests on that.", Rank.BASIS)
 CONSENT = "Whether Russia would consent to these terms is not modelled."
 VARIED = {"assumptions": "varied"}
-NOT_TRIED = "The choice was not tried under other assumptions."
+NOT_TRIED = "The choice holds at the default assumptions. Under others it may break the limit."
 AT_DEFAULTS = (
     "The choice holds at the default assumptions. Each other set would need the packages valued again."
 )
@@ -51,13 +52,18 @@ class ChoiceExhibit(Exhibit):
 
 
 class ChoiceAnswer:
-    """The parts of the exhibit about some `options`.
+    """The parts of the exhibit about some `options` at the default assumptions.
 
-    `over_sets` is None if no other assumptions were tried. The study has `listed` options, of which some may be alike.
+    The study has `listed` options, of which some may be alike.
     """
 
-    def __init__(self, options: ReportedOptions, over_sets: ChoiceOverSets | None, listed: int) -> None:
-        self.options, self._over_sets, self._listed = options, over_sets, listed
+    most_columns = 2
+    """The limited quantities that have a column."""
+    where = ""
+    """Names the runs behind the other outcomes, if they are not those of the table."""
+
+    def __init__(self, options: ReportedOptions, listed: int) -> None:
+        self.options, self._listed = options, listed
         self._goal, self._outcome, self._choice = options.goal, options.outcome, options.choice
         self._measure = options.gains.measure
 
@@ -100,28 +106,16 @@ class ChoiceAnswer:
             levels=(options.gain(REFERENCE).value, options.gain(choice).value),
             difference=self._from_reference(choice),
             numbers=self.numbers,
-            others={self._limit_head(limit): bound_words(limit) for limit in self._goal.limits},
+            others={self._limit_head(limit): options.bound(limit) for limit in self._goal.limits},
         )
-        return [change, choice_line, self._assumptions_line()]
-
-    def _assumptions_line(self) -> str:
-        if not self._over_sets:
-            return ""
-        effect = self._over_sets.against(REFERENCE).effect
-        numbers = self.numbers.telling_apart([(effect.p05, effect.p95)])
-        return Pattern.ASSUMPTIONS.line(
-            count=f"{self._outcome.assumptions:,}",
-            difference=numbers.difference_with_unit(effect.value),
-            span=numbers.span(effect.p05, effect.p95),
-        )
+        return [change, choice_line]
 
     def _limit_head(self, limit: Limit) -> str:
         measure = self.options.risks(limit).measure
         return measure.label if measure.unit == PERCENT else measure.axis
 
     def _risk_column(self, limit: Limit, points: Sequence[int], suffix: str = "") -> Column:
-        numbers = self.options.risk_numbers(limit)
-        cells = [numbers.level(self.options.risk(limit, point).value) for point in points]
+        cells = self.options.risk_cells(limit, points, self.options.risk_numbers(limit))
         return Column(self._limit_head(limit) + suffix, cells)
 
     @cached_property
@@ -138,7 +132,9 @@ class ChoiceAnswer:
             level_head=self._measure.label if self._measure.unit == PERCENT else self._measure.axis,
             numbers=self.numbers,
             cases=rows,
-            further=[self._risk_column(limit, options.shown) for limit in self._goal.limits[:MOST_COLUMNS]],
+            further=[
+                self._risk_column(limit, options.shown) for limit in self._goal.limits[: self.most_columns]
+            ],
             has_ranges=options.experiment.facts.shows_sets,
         )
 
@@ -148,17 +144,10 @@ class ChoiceAnswer:
         undone = self._outcome.undone
         return {key: self.options.difference(self._choice or 0, undone[key], len(undone)) for key in undone}
 
-    @cached_property
+    @property
     def _term_gains_elsewhere(self) -> dict[str, Difference]:
-        """The same under other assumptions, for the terms without which the choice was run there."""
-        if not self._over_sets:
-            return {}
-        tested = {key: point for key, point in self._outcome.undone.items() if point in self._outcome.tested}
-        effects = {key: self._over_sets.against(point).effect.monte_carlo for key, point in tested.items()}
-        return {
-            key: Difference(effects[key].corrected(len(tested)), self._term_gains[key].small)
-            for key in tested
-        }
+        """The same under other assumptions, which only the folders of earlier releases have."""
+        return {}
 
     def _term(self, factor: str) -> str:
         return self.options.term(self._choice or 0, factor)
@@ -251,7 +240,7 @@ class ChoiceAnswer:
             yield "A looser limit would add nothing clear."
 
     def _limit_notes(self) -> Iterator[Note]:
-        """Yield any doubt that the choice is within its limits, in the fresh runs and under other assumptions."""
+        """Yield any doubt that the choice is within its limits, in the fresh runs."""
         choice, options = self._choice, self.options
         if choice is None:
             return
@@ -264,56 +253,14 @@ class ChoiceAnswer:
                 "The fresh runs alone do not confirm that the choice is within the limit.",
                 Rank.CAVEAT,
             )
-        for limit in self._goal.limits if self._over_sets else ():
-            yield self._breach_note(limit)
-
-    def _breach_note(self, limit: Limit) -> Note:
-        assert self._over_sets and self._choice is not None
-        share, before = (self._over_sets.share_over(limit, point) for point in (self._choice, REFERENCE))
-        name = (
-            f"the limit on {self.options.risks(limit).measure.noun}" if self._goal.limits[1:] else "the limit"
-        )
-        text = (
-            f"Judged from {self._over_sets.sets:,} sets of other assumptions, the choice breaks {name} "
-            f"in about {format_percent(share.value, 0)} of such sets"
-        )
-        against = (
-            f" ({self.options.reference_name}: {format_percent(before.value, 0)})" if self._choice else ""
-        )
-        return Note(f"{text}{against}.", Rank.WARNING if share.value >= NOTABLE_BREACH else Rank.CAVEAT)
 
     def _assumption_notes(self) -> Iterator[str]:
-        """Yield the terms that add nothing clear under other assumptions, and what knowing these would be worth."""
-        if not self._over_sets:
-            if self._choice is not None:
-                yield AT_DEFAULTS if self.options.are_negotiated else NOT_TRIED
-            return
-        idle = [
-            f"“{self._term(key)}”"
-            for key, gain in self._term_gains_elsewhere.items()
-            if not (gain.is_change and self._goal.sign * gain.estimate.value > 0)
-        ]
-        if idle:
-            yield f"Under other assumptions, nothing clear is added by {listed(idle, 'or')}."
-        if rivals := len(self._outcome.tested) - 1:
-            low, high = self._over_sets.regret()
-            numbers = NumberFormat.of(self._measure.unit, [high])
-            unit = " points" if numbers.is_in_points else numbers.unit
-            yield (
-                f"Switching in each set to the best of {counted(rivals, 'rival')} would gain "
-                f"{numbers.number(low)} to {numbers.number(high)}{unit} on average."
-            )
+        """Yield what is known about the choice under other assumptions."""
+        if self._choice is not None:
+            yield AT_DEFAULTS if self.options.are_negotiated else NOT_TRIED
 
-    def _term_notes(self) -> list[str]:
-        """Return what the model assumes about a treaty's terms, if the options differ in any."""
-        keys = {key for point in self.options.points for key in self.options.settings(point)}
-        has_terms = any(key.partition(".")[0] in ("framework", "troops") for key in keys)
-        if not has_terms or self._choice is None:
-            return []
-        return [BELIEF] if self.options.are_negotiated else [BELIEF, CONSENT]
-
-    def _method_note(self) -> Note:
-        return Note(
+    def _method_notes(self) -> Iterator[Note]:
+        yield Note(
             f"A search of {self._outcome.runs:,} runs narrowed the options to at most {FINALISTS}, and chose the best "
             "whose simultaneous 97.5% bound is within the limit. Only fresh runs are reported. After the first, "
             "options are ordered by the limited quantity. A term adds the difference between the choice and the "
@@ -326,47 +273,49 @@ class ChoiceAnswer:
         if self._choice is None:
             return []
         options, lines = self.options, []
-        for limit in self._goal.limits[MOST_COLUMNS:]:
+        for limit in self._goal.limits[self.most_columns :]:
             level = options.risk_numbers(limit).with_unit(options.risk(limit, self._choice).value)
             lines.append(
                 Pattern.LEVEL.line(case="the choice", quantity=options.risks(limit).measure.noun, level=level)
             )
         if self._choice == REFERENCE:
             return lines
-        pair = CasePair([options.places[REFERENCE]], [options.places[self._choice]])
+        pair = CasePair([options.places[REFERENCE]], [options.places[self._choice]], self.where)
         return [*lines, *other_outcomes(options.experiment, self._goal.measures, [pair]).lines()]
 
     def number_rows(self) -> Iterator[NumberRow]:
         """Yield the numbers of ``answer.csv``."""
-        options, measure = self.options, self._measure
+        options = self.options
         for point in options.points:
-            yield self._level_row(point, measure, options.gain(point))
-            for limit in self._goal.limits:
-                yield self._level_row(point, options.risks(limit).measure, options.risk(limit, point))
+            yield from self._level_rows(options, [point])
             if point in options.shown and point != REFERENCE:
                 change = self._from_reference(point).estimate
                 yield self._change_row(point, REFERENCE, change)._replace(estimate=change)
-        if self._choice is None:
-            return
-        for gains, where in ((self._term_gains, {}), (self._term_gains_elsewhere, VARIED)):
-            for key, gain in gains.items():
-                row = self._change_row(self._choice, self._outcome.undone[key], gain.estimate)
-                yield _under(row._replace(case={**row.case, "term": self._term(key)}), where)
-        if self._over_sets:
-            effect = self._over_sets.against(REFERENCE).effect
-            row = self._change_row(self._choice, REFERENCE, effect)
-            yield _under(row._replace(estimate=effect), VARIED)
-            for point in dict.fromkeys([self._choice, REFERENCE]):
-                for limit in self._goal.limits:
-                    limited = options.risks(limit).measure
-                    row = self._level_row(point, limited, self._over_sets.share_over(limit, point))
-                    words, key = (
-                        f"share of sets over the limit on {limited.noun}",
-                        f"{row.key}_over_limit_share",
-                    )
-                    yield _under(
-                        row._replace(quantity=words, unit=PERCENT, compared_with="", key=key), VARIED
-                    )
+        yield from self._term_rows(self._term_gains)
+
+    def _level_rows(self, options: ReportedOptions, points: Sequence[int] = ()) -> Iterator[NumberRow]:
+        for point in points or options.points:
+            yield self._level_row(point, self._measure, options.gain(point))
+            for limit in self._goal.limits:
+                yield self._level_row(point, options.risks(limit).measure, options.risk(limit, point))
+
+    def _term_rows(self, gains: Mapping[str, Difference]) -> Iterator[NumberRow]:
+        for key, gain in gains.items():
+            row = self._change_row(self._choice or REFERENCE, self._outcome.undone[key], gain.estimate)
+            yield row._replace(case={**row.case, "term": self._term(key)})
+
+    def _share_rows(self, over_sets: ChoiceOverSets) -> Iterator[NumberRow]:
+        """Yield the share of sets in which the choice, and the reference, break each limit."""
+        for point in dict.fromkeys([self._choice or REFERENCE, REFERENCE]):
+            for limit in self._goal.limits:
+                limited = self.options.risks(limit).measure
+                row = self._level_row(point, limited, over_sets.share_over(limit, point))
+                words, key = f"share of sets over the limit on {limited.noun}", f"{row.key}_over_limit_share"
+                yield under(row._replace(quantity=words, unit=PERCENT, compared_with="", key=key), VARIED)
+
+    def facts(self) -> Mapping[str, Any]:
+        """Return what JSON has about this kind of choice only."""
+        return {}
 
     def _case(self, point: int) -> dict[str, object]:
         return {"option": self.options.description(point), "chosen": point == self._choice}
@@ -384,7 +333,11 @@ class ChoiceAnswer:
     @property
     def chart_source(self) -> str:
         """What a chart says about its bars and its runs."""
-        return f"Bars are 95% intervals of simulation noise ({self.options.experiment.facts.size})."
+        return f"Bars are 95% intervals of simulation noise ({self._size})."
+
+    @property
+    def _size(self) -> str:
+        return self.options.experiment.facts.size
 
     def exhibit(self) -> ChoiceExhibit:
         """Return the whole exhibit."""
@@ -399,13 +352,14 @@ class ChoiceAnswer:
             also=self._also(),
         )
         own_notes = [
+            belief_warning(options),
             *self._limit_notes(),
             *self._omission_notes(),
             *self._rival_notes(),
             *self._assumption_notes(),
-            *self._term_notes(),
+            *term_notes(options),
         ]
-        own = Exhibit(question=QUESTION, results=self.results).with_notes([*own_notes, self._method_note()])
+        own = Exhibit(question=QUESTION, results=self.results).with_notes([*own_notes, *self._method_notes()])
         exhibit = ChoiceExhibit(**{each.name: getattr(usual, each.name) for each in fields(usual)})
         return replace(
             exhibit,
@@ -418,6 +372,35 @@ class ChoiceAnswer:
         )
 
 
-def _under(row: NumberRow, assumptions: Case) -> NumberRow:
+def term_notes(options: ReportedOptions) -> list[str]:
+    """Return what the model assumes about a treaty's terms, if the options differ in any."""
+    keys = {key for point in options.points for key in options.settings(point)}
+    has_terms = any(key.partition(".")[0] in ("framework", "troops") for key in keys)
+    if not has_terms or options.choice is None:
+        return []
+    return [BELIEF] if options.are_negotiated else [BELIEF, CONSENT]
+
+
+def belief_warning(options: ReportedOptions) -> str:
+    """Return a warning if the options differ in assumptions; otherwise an empty text."""
+    if not options.varied_beliefs:
+        return ""
+    names = listed([*map(setting_name, options.varied_beliefs)])
+    return Note(
+        f"The options differ in beliefs, which are no terms and which nobody can choose: {names}. "
+        "To choose terms for people who disagree, use --views.",
+        Rank.WARNING,
+    )
+
+
+def breach_note(options: ReportedOptions, limit: Limit, subject: str, share: float, before: float) -> Note:
+    """Return the note on the `share` of sets in which a `subject` breaks a limit, and that of the reference."""
+    name = f"the limit on {options.risks(limit).measure.noun}" if options.goal.limits[1:] else "the limit"
+    against = f" ({options.reference_name}: {format_percent(before, 0)})" if options.choice else ""
+    text = f"{subject} breaks {name} in about {format_percent(share, 0)} of the sets of assumptions{against}."
+    return Note(text, Rank.WARNING if share >= NOTABLE_BREACH else Rank.CAVEAT)
+
+
+def under(row: NumberRow, assumptions: Case) -> NumberRow:
     """Return a row with the column that says under which `assumptions` it was estimated."""
     return row._replace(case={**row.case, **assumptions}, at={**(row.at or {}), **assumptions})

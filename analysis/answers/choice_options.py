@@ -2,23 +2,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from enum import Enum
 from functools import cached_property
 from string import ascii_uppercase
 
 from analysis.answers.asking.experiment import Experiment
+from analysis.answers.talks_outcomes import NO_RISK
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.factorial import Factorial, Place
 from analysis.estimation.goal import Goal, Limit
-from analysis.estimation.talks_quantities import AGREED
+from analysis.estimation.quantities import RISKS
+from analysis.estimation.talks_quantities import AGREED, TALKS_WAR_RISK
 from analysis.estimation.verdicts import Difference
+from analysis.estimation.vocabulary import Measure
 from analysis.wording.number_format import NumberFormat
 from analysis.wording.setting_words import setting_label, setting_name, value_name
+from environment.errors import BadInput
+from environment.frameworks.framework import load_measures
 from environment.frameworks.names import PLAN
 from environment.support.formatting import exact, listed
 from experiments.designs.attempts import without_implied_attempts
-from experiments.designs.option_studies import REFERENCE
+from experiments.designs.option_studies import ENGAGEMENT, REFERENCE, framework_of, is_belief, single_option
+from experiments.designs.views import VIEW, without_views
 from experiments.storage.search_folder import Outcome
 
 THE_PLAN, FIRST_OPTION = "the plan", "option A"
@@ -35,15 +41,23 @@ class Standing(Enum):
 
 
 class ReportedOptions:
-    """The design points of an `experiment` as options. `gains` is the quantity that the `goal` improves."""
+    """The design points of an `experiment` as options. `gains` is the quantity that the `goal` improves.
 
-    def __init__(self, experiment: Experiment, goal: Goal, outcome: Outcome) -> None:
+    If the experiment has views, these are its design points under one `view`.
+    """
+
+    def __init__(self, experiment: Experiment, goal: Goal, outcome: Outcome, view: str = "") -> None:
         self.experiment, self.goal, self.outcome = experiment, goal, outcome
         self.choice = outcome.choice
-        self._study = experiment.facts.study
+        whole = experiment.facts.study
+        self._study = without_views(whole) if view else whole
         self._rows = self._study.rows()
         self._has_many_terms = len(self._study.varied()) > FEW_TERMS
-        self.places: dict[int, Place] = {cell.point: place for place, cell in experiment.layout.cells.items()}
+        self._design_points = [
+            point for point, row in enumerate(whole.rows()) if not view or row[VIEW] == view
+        ]
+        places = {cell.point: place for place, cell in experiment.layout.cells.items()}
+        self.places: dict[int, Place] = dict(enumerate(places[point] for point in self._design_points))
         self.gains = experiment.factorial(goal.measure.name)
         self._risks = {limit.measure.name: experiment.factorial(limit.measure.name) for limit in goal.limits}
 
@@ -82,11 +96,11 @@ class ReportedOptions:
         """Return whether the estimates of an option are within all limits."""
         return all(limit.excess(self.risk(limit, point).value) <= 0 for limit in self.goal.limits)
 
-    def standing(self, point: int) -> Standing:
-        """Return whether an option is clearly within all limits, or clearly over one."""
+    def standing(self, point: int, limits: Sequence[Limit] = ()) -> Standing:
+        """Return whether an option is clearly within some `limits`, by default all, or clearly over one."""
         ends = [
             [limit.excess(end) for end in self.risk(limit, point).bounds(over_sets=False)]
-            for limit in self.goal.limits
+            for limit in limits or self.goal.limits
         ]
         if any(first > 0 and second > 0 for first, second in ends):
             return Standing.OVER
@@ -98,6 +112,39 @@ class ReportedOptions:
         """Return the format of a limited quantity, in which no `shown` option reads like the limit."""
         levels = [self.risk(limit, point).value for point in self.shown]
         return NumberFormat.of(limit.measure.unit, levels, [(level, limit.value) for level in levels])
+
+    def risk_cells(self, limit: Limit, points: Sequence[int], numbers: NumberFormat) -> list[str]:
+        """Return a limited quantity for a table. A risk of direct war that the model rules out is marked."""
+        levels = {point: self.risk(limit, point).value for point in points}
+        return [
+            NO_RISK
+            if levels[point] == 0 and is_risk_of_war(limit.measure) and self._excludes_combat(point)
+            else numbers.level(levels[point])
+            for point in points
+        ]
+
+    def _excludes_combat(self, point: int) -> bool:
+        """Return whether an option has no measure that can lead to direct war, and no troops on the line."""
+        try:
+            framework = framework_of(single_option(self._study, point))
+        except BadInput:  # a file that the study names is gone
+            return False
+        if framework is None:
+            return False
+        names = {name for tier in framework.tiers for name in tier.measures.Russia.value}
+        can_fight = any(load_measures()[name].war_weight.value for name in names)
+        return not (can_fight or framework.deployment.on_line.value)
+
+    @cached_property
+    def varied_beliefs(self) -> list[str]:
+        """The settings in which the options differ, although they are assumptions that nobody can choose."""
+        settings = [self.settings(point) for point in self.points]
+        keys = dict.fromkeys(key for each in settings for key in each)
+        return [
+            key
+            for key in keys
+            if is_belief(key) and any(each.get(key) != settings[0].get(key) for each in settings)
+        ]
 
     @cached_property
     def shown(self) -> list[int]:
@@ -131,7 +178,7 @@ class ReportedOptions:
         if factor in self._study.named:
             return str(value)
         if factor == "framework":
-            return self.experiment.facts.subject(point)
+            return self.experiment.facts.subject(self._design_points[point])
         key = self._setting_of(factor)
         return f"{setting_label(key)}: {value_name(key, value)}"
 
@@ -159,11 +206,10 @@ class ReportedOptions:
     def reference_name(self) -> str:
         """The reference in a sentence. It is called the plan only if it is that, and has too many terms to list."""
         study = self._study
-        is_plan = (
-            study.framework == PLAN
-            and not without_implied_attempts(study).settings
-            and not self.settings(REFERENCE)
+        has_settings = any(
+            pair not in ENGAGEMENT.items() for pair in without_implied_attempts(study).settings.items()
         )
+        is_plan = study.framework == PLAN and not has_settings and not self.settings(REFERENCE)
         return THE_PLAN if is_plan and self._has_many_terms else FIRST_OPTION
 
     def description(self, point: int) -> str:
@@ -190,12 +236,19 @@ class ReportedOptions:
         """Return whether an option is chosen, and whether it is or may be over a limit; empty if neither."""
         return "; ".join(filter(None, ["chosen" if point == self.choice else "", self.standing(point).value]))
 
+    def bound(self, limit: Limit) -> str:
+        """Return a limit without its quantity."""
+        return bound_words(limit)
+
     @property
     def limits_in_words(self) -> str:
         """All limits as a phrase: "the yearly risk of direct war at most 1%"."""
-        return listed(
-            [f"{self.risks(limit).measure.noun} {bound_words(limit)}" for limit in self.goal.limits]
-        )
+        return listed([f"{self.risks(limit).measure.noun} {self.bound(limit)}" for limit in self.goal.limits])
+
+
+def is_risk_of_war(measure: Measure) -> bool:
+    """Return whether a quantity is a level of the risk of direct war."""
+    return measure.quantity.key in (*RISKS, TALKS_WAR_RISK) and not measure.selection.baseline
 
 
 def bound_words(limit: Limit) -> str:

@@ -54,6 +54,8 @@ class Pattern(Enum):
     EVERY_DEAL = (
         "In {deals}, Ukraine gives up the rest of Donetsk oblast, by ceding it or by withdrawing from it."
     )
+    REGRET = "It is never more than {regret} behind the best option in {quantity}."
+    NO_DIFFERENCE = "For {views}, no option makes a clear difference."
 
     def line(self, **gaps: str) -> str:
         """Return the sentence with its gaps filled.

@@ -1,77 +1,80 @@
-"""Run the stages of `ceasefire.design`. Each is an ordinary sweep with its own seed."""
+"""Take a choice of `ceasefire.design` from its request to its finished results folder."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 
 import numpy as np
-import pandas as pd
 
-from analysis.estimation.choice import (
-    MOST_CLOSE,
-    MOST_STEPS,
-    Places,
-    Selection,
-    Stage,
-    most_search_runs,
-    search,
-)
-from analysis.estimation.estimate_table import OWN, EstimateTable
-from analysis.estimation.goal import BLOCK, OPTION, Goal
+from analysis.estimation.goal import Goal
 from analysis.results.design_results import DesignResult
 from analysis.results.exports.answer_files import store_answer
-from analysis.results.study_results import Results
-from analysis.storage.assumption_runs import step_table
-from analysis.storage.results_folder import ResultsFolder, open_unchecked
-from analysis.storage.stored_tables import first_failure
 from ceasefire.api.assumptions import announce_time
-from ceasefire.api.running import Execution, Sweep
-from environment.errors import BadInput, RunFailed
+from ceasefire.api.design_runs import StageRunner, refuse_failed
+from ceasefire.api.design_searches import Search, SearchOverSets, SearchUnderViews
+from ceasefire.api.running import Execution
+from environment.errors import BadInput, notice
 from environment.support.formatting import counted, listed
 from environment.support.user_files import user_path
-from experiments.designs.assumption_studies import PAIRS_PER_SET, with_baselines
-from experiments.designs.option_studies import REFERENCE, Options, with_attempts_for
+from experiments.designs.option_studies import Options, with_attempts_for, without_held_terms
 from experiments.designs.study import Study
 from experiments.designs.study_commands import DESIGN
-from experiments.designs.study_model import NO_BASELINE
+from experiments.designs.views import Views
 from experiments.running.progress import showing_progress
 from experiments.running.warmup import warm
 from experiments.storage.folder import check_folder, has_search, is_design, is_ours, last_folder, store_files
 from experiments.storage.kept_runs import count_kept_runs, noting_kept_runs
 from experiments.storage.lock import FolderLock
-from experiments.storage.search_folder import Outcome, Request, SearchFolder, assumptions_stage
-from experiments.sweep import checked_workers, claimed_folder
+from experiments.storage.search_folder import Request, SearchFolder
+from experiments.sweep import checked_workers, claimed_folder, design_of
 from experiments.versioning.identity import SEMANTICS
 
-FEW_OPTIONS = 12
-"""Up to this many options, all are run afresh and shown."""
-MOST_RIVALS = 6
-"""The options that are run under other assumptions, besides the choice and the reference."""
+SET_RUNS = 12
+"""Preparing a set of assumptions for an option takes about as long as this many runs."""
 
 
 class Design:
     """A choice among the options of a study that has been checked and is ready to run. Nothing has been written yet.
 
-    `quantity` and `limits` are as the user gave them, and `draws` is the number of sets of other assumptions.
+    `quantity` and `limits` are as the user gave them. It is made over `draws` sets of assumptions, or under `views`.
     """
 
+    _request: Request
+
     def __init__(
-        self, study: Study, quantity: str, limits: Mapping[str, object], draws: int, execution: Execution
+        self,
+        study: Study,
+        quantity: str,
+        limits: Mapping[str, object],
+        draws: int,
+        views: Views,
+        execution: Execution,
     ) -> None:
-        self._execution, self._stages, self._search_runs = execution, 0, 0
+        self._execution, self._views = execution, views
         with showing_progress(execution.progress):
             self._prepare(study, quantity, limits, draws)
-            study = self._options.study
             if execution.resume:
                 folder = user_path(execution.out, "--out") if execution.out else self._default_to_resume()
                 self._execution = replace(execution, out=folder)
-                if (resumed := SearchFolder(folder).resumed(study)) != study:
-                    self._prepare(resumed, quantity, limits, draws)
+                self._adopt(SearchFolder(folder), quantity, limits)
+
+    def _adopt(self, folder: SearchFolder, quantity: str, limits: Mapping[str, object]) -> None:
+        """Take over the model version and the title of a stored search, and the method of an earlier release."""
+        study, request = self._options.study, folder.resumed_request(self._request)
+        resumed = folder.resumed(study)
+        if request.is_averaged != self._request.is_averaged and self._request.draws:
+            notice(
+                f"{folder.path.parent} was begun by an earlier release, so it searches at the default assumptions"
+            )
+        if resumed != study or request != self._request:
+            self._prepare(resumed, quantity, limits, request.draws if request.is_averaged else 0)
+            self._request = folder.resumed_request(self._request)
 
     def _prepare(self, study: Study, quantity: str, limits: Mapping[str, object], draws: int) -> None:
+        study = study if draws else without_held_terms(study)
         self._options = Options(study)
         design, kind = self._options.design, study.declaration
         days, *other_periods = sorted({float(scenario.values[kind.horizon]) for scenario in design.scenarios})
@@ -87,9 +90,11 @@ class Design:
         self._request = Request(
             quantity=quantity,
             limits={name: limit.value for name, limit in zip(limits, self._goal.limits, strict=True)},
-            draws=0 if study.ranges() else draws,  # a set of assumptions has single values
+            draws=draws,
             model_version=design.points[0].recipe.model_version or SEMANTICS,
             classes=sorted(own.digest for own in design.own_classes.values()),
+            is_averaged=bool(draws),
+            views=self._views,
         )
 
     def _default_to_resume(self) -> Path:
@@ -97,8 +102,12 @@ class Design:
         study = self._options.study
 
         def distance(folder: Path) -> float:
-            return (
-                len(SearchFolder(folder).differences(study, self._request)) if has_search(folder) else np.inf
+            if not has_search(folder):
+                return np.inf
+            stored = SearchFolder(folder)
+            request = stored.resumed_request(self._request)
+            return len(
+                stored.differences(study if request.is_averaged else without_held_terms(study), request)
             )
 
         return last_folder(study.model_copy(update={"name": DESIGN}), study.seed or 0, distance=distance)
@@ -117,133 +126,41 @@ class Design:
 
     def run(self, folder: Path) -> DesignResult:
         """Search, run the reported options afresh, and finish the folder with the answer."""
-        self._folder = SearchFolder(folder)
-        with (
-            showing_progress(self._execution.progress),
-            FolderLock(self._folder.path),
-            noting_kept_runs(folder),
-        ):
-            self._folder.begin(self._options.study, self._request)
-            self._announce(folder)
-            selection = search(np.array(self._options.numbers), self._simulate, self._options.study.runs)
-            reported, outcome = self._to_report(selection)
-            study = self._options.study_of(reported, **self._baselines)
-            with self._sweep(study, folder).simulating() as fresh:
-                _refuse_failed(folder, fresh.failed)
-                if self._request.draws and outcome.choice is not None:
-                    outcome = self._under_other_assumptions(outcome, reported, fresh)
-                self._folder.finish(outcome)
+        stored = SearchFolder(folder)
+        runner = StageRunner(self._options, self._goal, stored, self._execution)
+        search = self._search(runner)
+        with showing_progress(self._execution.progress), FolderLock(stored.path), noting_kept_runs(folder):
+            stored.begin(self._options.study, self._request)
+            self._get_ready(search, folder)
+            reported, outcome = search.run()
+            with runner.sweep(search.report_study(reported), folder).simulating() as fresh:
+                refuse_failed(folder, fresh.failed)
+                stored.finish(outcome)
                 result = DesignResult.from_folder(fresh.source)
                 store_files(folder, result.choice_files())
                 store_answer(folder, result, self._execution.figures)
         return result
 
-    @property
-    def _baselines(self) -> dict[str, bool | None]:
-        """The fields that give the reported options their baselines. Talks run none, as the answer uses none."""
-        if not self._options.study.declaration.runs_both_baselines:
-            return {"ukraine_alone": False, "monitoring_only": False}
-        return {"ukraine_alone": any(measure.needs_ukraine_alone for measure in self._goal.measures) or None}
+    def _search(self, runner: StageRunner) -> Search:
+        if self._views:
+            return SearchUnderViews(self._options, self._goal, runner, self._views)
+        if self._request.is_averaged:
+            return SearchOverSets(self._options, self._goal, runner, self._request.draws)
+        return Search(self._options, self._goal, runner)
 
-    def _announce(self, folder: Path) -> None:
-        """Say how many runs are left at most, and how long they take, and do any slow work that they need."""
-        study, count = self._options.study, len(self._options.numbers)
-        reported = min(count, max(FEW_OPTIONS, 2 + MOST_STEPS + len(study.varied()) + MOST_CLOSE))
-        under_assumptions = min(count, 2 + MOST_RIVALS) * self._request.draws * PAIRS_PER_SET
-        baselines = 2 if study.declaration.runs_both_baselines else 0
-        most = most_search_runs(count, study.runs) + (reported + baselines) * study.runs + under_assumptions
-        left, design, execution = most - count_kept_runs(folder), self._options.design, self._execution
-        if self._folder.has_outcome():
-            left = reported * study.runs
-        elif execution.progress:
-            note = f"choosing among {counted(count, 'option')} takes up to {left:,} runs"
+    def _get_ready(self, search: Search, folder: Path) -> None:
+        """Say how many runs are left at most and how long they take, and do any slow work that they need."""
+        options, execution, kind = self._options, self._execution, self._options.study.declaration
+        is_finished = SearchFolder(folder).has_outcome()
+        left = 0 if is_finished else search.most_runs() - count_kept_runs(folder)
+        if execution.progress and not is_finished:
+            note = f"choosing among {counted(len(options.numbers), 'option')} takes up to {left:,} runs"
             if not execution.cluster:
                 warm()  # the forecast times the compiled model
-            in_python = bool(design.own_classes) or not design.points[0].recipe.is_of_model
-            announce_time(note, [*design.shards()], left, execution, in_python)
-        study.declaration.prepare(
-            design.scenarios, left, checked_workers(execution.workers, execution.cluster)
-        )
-
-    def _to_report(self, selection: Selection) -> tuple[list[int], Outcome]:
-        """Return the options that are run afresh, and the outcome of the search in terms of their places."""
-        choice, finalists = selection
-        gains = finalists.gain.value[np.isfinite(finalists.gain.value)]
-        small = self._goal.measure.small_amount(float(np.median(gains)) if len(gains) else 0.0).size
-        steps = finalists.steps(small)
-        undone = {} if choice is None else self._options.undone(choice)
-        chosen = [] if choice is None else [choice]
-        reported = [*dict.fromkeys([REFERENCE, *chosen, *undone.values(), *steps])]
-        if choice is not None:
-            reported += [each for each in finalists.close_to(choice, small) if each not in reported][
-                :MOST_CLOSE
-            ]
-        if len(self._options.numbers) <= FEW_OPTIONS:
-            reported += [each for each in self._options.numbers if each not in reported]
-        return reported, Outcome(
-            options=len(self._options.numbers),
-            runs=self._search_runs,
-            choice=None if choice is None else reported.index(choice),
-            steps=[reported.index(step) for step in steps],
-            undone={factor: reported.index(option) for factor, option in undone.items()},
-        )
-
-    def _under_other_assumptions(self, outcome: Outcome, reported: Sequence[int], fresh: Results) -> Outcome:
-        """Run the choice, the reference and the first rivals that seem within the limits on the same sets."""
-        assert outcome.choice is not None
-        points = range(len(reported))
-        seem_within = self._goal.stage(self._rows(fresh.estimate_table, points)).seem_within()
-        compared = [*dict.fromkeys([outcome.choice, REFERENCE])]
-        rivals = [point for point in points if point in seem_within and point not in compared]
-        tested = [*compared, *rivals[:MOST_RIVALS]]
-        studies = self._options.over_sets([reported[point] for point in tested], self._request.draws)
-        for point, study in zip(tested, studies, strict=True):
-            self._stage(assumptions_stage(point), study, [reported[point]] * study.size())
-        assert studies[0].sample
-        return replace(outcome, tested=tested, assumptions=len(studies[0].sample.keys))
-
-    def _simulate(self, name: str, options: Places, runs: int) -> Stage:
-        self._stages += 1
-        self._search_runs += len(options) * runs
-        study = self._options.study_of(options, runs=runs, seed=self._options.stage_seed(self._stages))
-        return self._goal.stage(self._stage(name, study, [*options]))
-
-    def _stage(self, name: str, study: Study, options: Sequence[int]) -> pd.DataFrame:
-        """Return the rows of a stage, which is simulated unless it is stored. `options` has each point's."""
-        if not self._folder.has_stage(name):
-            step = study.model_copy(update={"name": name, "comparison": NO_BASELINE})
-            step = with_baselines(step) if self._goal.needs_baselines else step
-            stored = open_unchecked(self._sweep(step, self._folder.path / name).simulate())
-            _refuse_failed(stored.folder, stored.failed)
-            table = self._step_table(stored)
-            self._folder.store_stage(name, self._rows(table, options, by_point=bool(study.sample)))
-        self._folder.remove_sweep(name)
-        return self._folder.stage(name)
-
-    def _sweep(self, study: Study, folder: Path) -> Sweep:
-        sweep = Sweep(study, replace(self._execution, out=folder, resume=True, is_default=False))
-        sweep.is_prepared = True  # all options were prepared at the start
-        return sweep
-
-    def _step_table(self, stored: ResultsFolder) -> EstimateTable:
-        """Return the estimates of a stage's sweep, reading as few columns as its kind allows."""
-        if stored.study.declaration.reads_all_columns:
-            return Results.from_folder(stored).estimate_table
-        return step_table(stored, self._goal.measures, self._options.design.own_outcomes)
-
-    def _rows(self, table: EstimateTable, options: Sequence[int], by_point: bool = False) -> pd.DataFrame:
-        """Return a row for each run, with its option, its block and its contributions. A set is a block `by_point`."""
-        parts = []
-        for point, option in enumerate(options):
-            arm = table.points[point].arms[OWN]
-            blocks = np.arange(len(arm)) if arm.blocks is None else arm.blocks
-            place = {OPTION: option, BLOCK: point if by_point else blocks}
-            parts.append(pd.DataFrame(place | self._goal.contributions(table, point)))
-        return pd.concat(parts, ignore_index=True)
-
-
-def _refuse_failed(folder: Path, failed: int) -> None:
-    """Raise `RunFailed` if runs have failed, because leaving them out could favour an option."""
-    if failed:
-        runs = counted(failed, "run")
-        raise RunFailed(f"{runs} failed in {folder}, so no option is chosen. {first_failure(folder)}")
+            in_python = bool(options.design.own_classes) or not options.design.points[0].recipe.is_of_model
+            work = left * (1 + SET_RUNS * search.most_sets() / search.most_runs())
+            announce_time(note, [*options.design.shards()], round(work), execution, in_python)
+        if kind.needs_preparation:
+            groups = design_of(search.report_study(options.numbers)).groups
+            workers = checked_workers(execution.workers, execution.cluster)
+            kind.prepare([group.scenario for group in groups], left, workers)

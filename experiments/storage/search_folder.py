@@ -2,8 +2,9 @@
 
 The subfolder has its own checksum file, and contains::
 
-    goal.json       what was asked: the quantity, the limits, the sets of assumptions, and the model version
+    goal.json       what was asked: the quantity, the limits, the sets or the views, and the model version
     options.toml    the study of all options
+    views.csv       any views, as a file for the command that repeats the search
     STAGE.parquet   a row for each run of a finished stage, with its contribution to each quantity of the goal
     STAGE/          the sweep of the stage that is being run
     choice.json     what was chosen, by the design points of the reporting sweep
@@ -14,7 +15,7 @@ from __future__ import annotations
 import json
 import shutil
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass, field, fields
+from dataclasses import asdict, dataclass, field, fields, replace
 from io import BytesIO
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -24,6 +25,7 @@ from environment.support.file_limits import parse_json
 from environment.support.toml_files import parse_toml
 from experiments.designs.study import Study, override, parse_study, with_stored_question
 from experiments.designs.toml_text import study_toml
+from experiments.designs.views import VIEWS_FILE, Views, views_csv
 from experiments.storage.advice import REPEAT
 from experiments.storage.checksums import LedgerEntry, append_entry, describe_damage, scan_ledger
 from experiments.storage.folder import store_files, write_atomically
@@ -37,17 +39,25 @@ if TYPE_CHECKING:
     import pandas as pd
 
 OPTIONS, CHOICE = "options.toml", "choice.json"
+VARIED, ENDS = "varied", "ends"
+"""The stages that run the reported options on fresh sets, and the choice at both ends of some assumptions."""
 
 
 @dataclass(frozen=True)
 class Request:
-    """What a search was asked, besides its study. `classes` has the digest of each of the user's agent classes."""
+    """What a search was asked, besides its study. `classes` has the digest of each of the user's agent classes.
+
+    `is_averaged` says whether it averages over the `draws`. It is None for a search of release 3.0 or earlier, which
+    chose at the default assumptions, and only then tried its choice under the `draws`.
+    """
 
     quantity: str
     limits: Mapping[str, float]
     draws: int
     model_version: int
     classes: Sequence[str] = field(default_factory=list)
+    is_averaged: bool | None = None
+    views: Views = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -64,8 +74,12 @@ class Outcome:
         The options on the frontier.
     undone
         The choice without each of its terms, by factor.
-    tested, assumptions
-        The options that were run under other assumptions, the choice first, and the number of these assumptions.
+    tested
+        The options that release 3.0 or earlier tried under other assumptions, the choice first.
+    assumptions
+        The number of assumptions in a set.
+    ends
+        The low and the high end of each assumption that the stage `ENDS` tries.
     """
 
     options: int
@@ -75,10 +89,11 @@ class Outcome:
     undone: Mapping[str, int]
     tested: Sequence[int] = ()
     assumptions: int = 0
+    ends: Mapping[str, Sequence[float]] = field(default_factory=dict)
 
 
 def assumptions_stage(point: int) -> str:
-    """Return the name of the stage that runs a reported option under other assumptions."""
+    """Return the name of the stage in which an earlier release tried one of the `Outcome.tested` options."""
     return f"assumptions-{point}"
 
 
@@ -130,6 +145,12 @@ class SearchFolder:
             study = override(study, "--resume", settings={KEY: self.request().model_version})
         return study if self._fault(OPTIONS) else with_stored_question(study, self.study())
 
+    def resumed_request(self, request: Request) -> Request:
+        """Return a request with the method of the stored search, if an earlier release began that."""
+        if self._fault(GOAL) or (stored := self.request()).is_averaged is not None:
+            return request
+        return replace(request, draws=stored.draws, is_averaged=None)
+
     def differences(self, study: Study, request: Request | None = None) -> list[Difference]:
         """Return where the stored search differs from a requested one, as far as its files are intact."""
         differences = [] if self._fault(OPTIONS) else [*study_differences(self.study(), study)]
@@ -147,11 +168,18 @@ class SearchFolder:
         if self._fault(GOAL) or self._fault(OPTIONS):  # any stages may belong to another request
             for path in [*self.path.glob("*.parquet"), *self.path.glob(f"*/{LEDGER}")]:
                 rescue(self.path, path if path.suffix else path.parent)
-        store_files(self.path, {GOAL: _json(request), OPTIONS: study_toml(study).encode()})
+        files = {GOAL: _json(request), OPTIONS: study_toml(study).encode()}
+        if request.views:
+            files[VIEWS_FILE] = views_csv(request.views).encode("utf-8-sig")
+        store_files(self.path, files)
 
     def finish(self, outcome: Outcome) -> None:
-        """Record what the search has found."""
-        store_files(self.path, {CHOICE: _json(outcome)})
+        """Record what the search has found. What an earlier release has finished trying stays, and the rest goes."""
+        tested = self.outcome().tested if self.has_outcome() else ()
+        if not (tested and all(self.has_stage(assumptions_stage(point)) for point in tested)):
+            store_files(self.path, {CHOICE: _json(outcome)})
+        for sweep in self.path.glob("assumptions-*/"):
+            self.remove_sweep(sweep.name)
 
     def has_outcome(self) -> bool:
         """Return whether the search is finished."""

@@ -15,6 +15,7 @@ from ceasefire.api import margin
 from environment.errors import notice
 from environment.support.platforms import shell_split
 from experiments.talks import engine, run_cache
+from ceasefire.page.tools.folders import stored_answer
 from tests.support.command_line import ceasefire as command
 from tests.support.command_line import printed
 from tests.support.processes import ROOT, environment, finish
@@ -45,6 +46,8 @@ QUESTIONS = {
     "what-if": "compare plan --change {setting}={high} --quantity {quantity}",
     "threshold": "sweep threshold.toml",
     "design": "design --vary framework=plan,snapback --quantity {quantity} --limit {risk}=5% --draws 0",
+    "views": "design --vary framework=plan,snapback --quantity {quantity} --limit {risk}=5% --views views.csv",
+    "sets": "design --vary framework=plan,snapback --quantity {quantity} --limit {risk}=20% --draws 10",
 }
 THRESHOLD = """
 parameters = {{ "{setting}" = [{low}, {high}] }}
@@ -63,6 +66,7 @@ def typed(kind, question, runs=12):
     quantity, risk, setting, (low, high), options = KINDS[kind]
     gaps = {"quantity": quantity, "risk": risk, "setting": setting, "low": low, "high": high}
     Path("threshold.toml").write_text(THRESHOLD.format(**gaps), encoding="utf-8")
+    Path("views.csv").write_text(f"setting,Low,High\n{setting},{low},{high}\n", encoding="utf-8")
     return f"{QUESTIONS[question].format(**gaps)} {options} --runs {runs} --workers 1".split()
 
 
@@ -81,7 +85,9 @@ def without_tags(markup):
 
 
 def cases(routine):
-    pairs = [(kind, question) for kind in KINDS for question in QUESTIONS]
+    pairs = [
+        (kind, question) for kind in KINDS for question in QUESTIONS if (kind, question) != ("talks", "sets")
+    ]
     return [
         pytest.param(*pair, marks=pytest.mark.slow if pair == routine else pytest.mark.long) for pair in pairs
     ]
@@ -90,7 +96,9 @@ def cases(routine):
 @pytest.mark.skipif(sys.platform == "win32", reason="needs POSIX signals")
 @pytest.mark.parametrize(("kind", "question"), cases(routine=("talks", "what-if")))
 def test_a_killed_question_resumes_reopens_verifies_and_gives_equal_documents(kind, question, tmp_path):
-    words = typed(kind, question, runs=40 if question == "design" else 12)  # the fewest that a design takes
+    words = typed(
+        kind, question, runs=40 if QUESTIONS[question].startswith("design") else 12
+    )  # 40 is its least
     answer = printed(*words, "--out", "out")
     Path("out").rename("whole")
 
@@ -117,6 +125,8 @@ def test_a_killed_question_resumes_reopens_verifies_and_gives_equal_documents(ki
     exhibit = reopened.answer()
     table = " ".join(cell for row in exhibit.rows for cell in row)
     assert len(numbers(table).split()) > 5
+    in_browser = stored_answer(tmp_path, {"folder": "out"})
+    assert "refusal" not in in_browser and numbers(exhibit.results[0]) in numbers(str(in_browser))
     for document in (report, memo):
         for shown in (table, *exhibit.results):
             assert numbers(shown) in numbers(without_tags(document)), shown

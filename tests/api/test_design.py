@@ -13,15 +13,17 @@ from matplotlib.figure import Figure
 import ceasefire
 from analysis.answers.choice_options import ReportedOptions, Standing
 from analysis.answers.patterns import Pattern
-from analysis.estimation.choice import MOST_CLOSE, MOST_STEPS, most_search_runs
+from analysis.estimation.goal import Goal
 from ceasefire import BadInput, CeasefireError
+from ceasefire.api.design_searches import Search, SearchOverSets
 from environment.errors import RunFailed
 from environment.parameters import defaults
-from experiments.designs.option_studies import Options, study_of_options
+from experiments.designs.option_studies import ENGAGEMENT, USUAL_DRAWS, Options, study_of_options
 from experiments.designs.study import load_study
 from experiments.running import shards
 from tests.shown_numbers import invented_runs
 from tests.shown_numbers.invented_runs import invented_model, level, strength
+from tests.support.assumed_runs import depend_on_assumptions
 from tests.support.command_line import ceasefire as command
 from tests.support.command_line import printed
 from tests.support.exhibits import number_in, statements
@@ -118,7 +120,27 @@ def test_the_choice_is_marked_like_any_option_that_may_be_over_the_limit(monkeyp
 
 def test_another_answer_about_the_options_says_that_it_ignores_the_limit():
     result = invented(runs=80)
-    assert "at most 5%" in " ".join(result.about("cost").answer().warnings) and not result.answer().warnings
+    assert "at most 5%" in " ".join(result.about("cost").answer().warnings)
+    assert "at most 5%" not in " ".join(result.answer().warnings)
+
+
+@pytest.mark.parametrize(
+    ("study", "is_warned"),
+    [
+        ({"named": {"expert": {"Hawk": {"bad_faith": 0.6}, "Optimist": {"bad_faith": 0}}}}, True),
+        ({"arrival_hours": [9, 36]}, True),
+        ({"named": {"x": {"a": {"troops": 9000, "bad_faith": 0.1}, "b": {"bad_faith": 0.1}}}}, False),
+        ({"framework": ["plan", "snapback"]}, False),
+    ],
+)
+def test_options_that_differ_in_beliefs_are_pointed_to_views(study, is_warned):
+    assert ("--views" in " ".join(invented(study, runs=40).answer().warnings)) == is_warned
+
+
+def test_no_file_that_is_made_to_be_sent_names_its_authors_folder(tmp_path):
+    result = invented(out=tmp_path / "private-project", runs=40)
+    assert "private-project" in str(result)
+    assert [name for name, data in files_of(result.folder).items() if b"private-project" in data] == []
 
 
 @pytest.mark.parametrize("limit", [0.05, 0.001], ids=["a choice", "no choice"])
@@ -203,30 +225,6 @@ def test_options_that_all_tie_leave_the_first_and_are_called_about_as_good():
     assert says(result, "A looser limit would add nothing clear.") and says(result, "consent")
 
 
-def test_other_assumptions_give_the_shares_over_the_limit_and_the_idle_terms(monkeypatch):
-    """In these runs, speed helps only at the usual success of verification, and a high success multiplies the risk."""
-    usual, ceasefires = defaults()["verification.success"], invented_runs._ceasefires
-
-    def engine(scenario, seed, replications):
-        success = scenario.values["verification.success"]
-        hours = scenario.settings.get("arrival_hours", 36) if success == usual else 36
-        reliability = scenario.settings.get("reliability", 0.41)
-        monkeypatch.setattr(invented_runs, "_strength_of", lambda _: strength(reliability, hours))
-        runs = ceasefires(scenario, seed, replications)
-        seen.append(success)
-        return runs | {"war_risk": runs["war_risk"] * (3 if success > usual else 1)}
-
-    seen = []
-    monkeypatch.setattr(invented_runs, "_ceasefires", engine)
-    result = invented(draws=20, limit={"war_risk": 0.06}, out="out")
-    assert patterns(result)[-1] is Pattern.ASSUMPTIONS
-    share = np.mean([success > usual for success in {*seen} - {usual}])
-    [warning] = result.answer().warnings
-    assert 0 < share < 1 and number_in(warning.partition("in about")[2]) == pytest.approx(100 * share, abs=1)
-    assert says(result, "Under other assumptions, nothing clear is added by “fast”.")
-    assert str(ceasefire.load("out")) == str(result)
-
-
 def test_the_reference_has_the_numbers_of_compare_and_the_saved_study_those_of_the_choice():
     terms = {"named": {"force": {"as agreed": {}, "large": {"troops": 60_000, "framework.tier_2": "none"}}}}
     result = ceasefire.design(terms, quantity="min:cost", seed=7, out="out", **SMALL)
@@ -264,25 +262,25 @@ def test_the_command_python_load_and_the_memo_agree(unrendered):
     assert repeated["tidy"] == result.to_dict()["tidy"]
 
 
-@pytest.mark.parametrize(
-    "stage", long_except(["finalists", "design-seed1", "assumptions-0"], "assumptions-0")
-)
+@pytest.mark.parametrize("stage", long_except(["finalists", "varied", "ends", "design-seed1"], "varied"))
 def test_an_interrupted_choice_resumes_to_the_same_folder(stage, monkeypatch):
     def interrupted(task):
         if Path(task.folder).name == stage and not task.name.startswith("000000"):
             raise KeyboardInterrupt
         return shards.run_shard(task)
 
-    invented(draws=10, out="whole")
+    depend_on_assumptions(monkeypatch)
+    asked = {"draws": 10, "limit": {"war_risk": 0.5}}
+    invented(out="whole", **asked)
     with monkeypatch.context() as patch, pytest.raises(KeyboardInterrupt) as stopped:
         patch.setattr(invented_runs, "run_shard", interrupted)
-        invented(draws=10)
+        invented(**asked)
     assert "runs are kept" in stopped.value.__notes__[-1]
     with pytest.raises(CeasefireError, match=r"incomplete.*--resume"):
         ceasefire.load("results/design-seed1")
     assert "--resume" in command("verify", "results/design-seed1").stdout
 
-    invented(draws=10, resume=True)
+    invented(resume=True, **asked)
     whole, resumed = files_of("whole"), files_of("results/design-seed1")
     assert whole.keys() == resumed.keys()
     assert {name for name in whole if whole[name] != resumed[name]} <= {
@@ -312,7 +310,7 @@ def test_a_failed_run_stops_the_choice_and_resuming_repeats_it(monkeypatch):
 
 
 @pytest.mark.parametrize(
-    "name", long_except(["choice.json", "goal.json", "options.toml", "assumptions-0.parquet"], "goal.json")
+    "name", long_except(["choice.json", "goal.json", "options.toml", "varied.parquet"], "goal.json")
 )
 def test_a_damaged_search_is_named_and_resuming_repairs_it(name):
     before = str(invented(draws=10, out="out"))
@@ -366,6 +364,7 @@ def test_no_other_question_and_no_sweep_changes_a_folder():
         ),
         ({"runs": 8}, "^runs: .*at least 40"),
         ({"draws": 3}, "^draws: "),
+        ({"draws": 10, "views": {"a": {}, "b": {}}}, "^draws: .*0 with views"),
         ({"study": {"talks.pressure": [0, 0.2]}, "draws": 10}, "^draws: .*0 for talks"),
         ({"study": {"sample": {"method": "posterior", "size": 4}}}, "^study: .*a sample"),
         ({"study": {"troops": [10_000, -1]}}, "troops"),
@@ -382,9 +381,10 @@ def test_bad_input_is_refused_before_anything_is_written(arguments, message):
 def test_the_default_options_are_terms_and_fit_their_budget():
     study = study_of_options(load_study("choices"))
     options, bundles = Options(study), [each for names in study.named.values() for each in names.values()]
-    assert len(options.numbers) == 416 and study.settings_at(study.rows()[0]) == ("multi-tier", {})
+    assert len(options.numbers) == 416 and study.settings_at(study.rows()[0]) == ("multi-tier", ENGAGEMENT)
+    assert ENGAGEMENT.items() <= defaults().items() and ENGAGEMENT.keys().isdisjoint(options.open_ranges)
     assert all(key == "troops" or key.startswith("framework.") for bundle in bundles for key in bundle)
     assert not any("automatic" in bundle.values() for bundle in bundles)
-    reported = 2 + MOST_STEPS + len(study.varied()) + MOST_CLOSE
-    baselines = 2 * len(study.named["breach"])
-    assert most_search_runs(416, 2000) + (reported + baselines) * 2000 + 8 * 100 * 20 <= 170_000
+    goal = Goal.read("survival", BINDING, 365)
+    assert Search(options, goal, runner=None).most_runs() <= 160_000
+    assert SearchOverSets(options, goal, runner=None, sets=USUAL_DRAWS).most_sets() <= 18_000

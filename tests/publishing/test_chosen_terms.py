@@ -14,16 +14,16 @@ from tests.support.made_numbers import CLAIMS
 LEVELS = {"the plan": (70, 0.6), "a; b": (80, 0.9), "c": (95, 3.0), "d": (60, 0.1)}
 
 
-def row(option, quantity, value, chosen, term=None, assumptions=None):
+def row(option, quantity, value, chosen, term=None, assumptions="varied", assumption=None, deciding=None):
     return [
         option,
         option == chosen,
         term,
         assumptions,
+        assumption,
+        deciding,
         quantity,
         value,
-        value - 5,
-        value + 5,
         value - 1,
         value + 1,
     ]
@@ -31,21 +31,21 @@ def row(option, quantity, value, chosen, term=None, assumptions=None):
 
 def numbers_of(folder, chosen):
     rows = [
-        row(option, quantity, value, chosen)
+        row(option, quantity, value / divisor, chosen, assumptions=assumptions)
+        for assumptions, divisor in (("default", 2), ("varied", 1))
         for option, values in LEVELS.items()
         for quantity, value in zip((SURVIVAL, RISK), values, strict=True)
     ]
     if chosen:
         rows += [
             row("c", GAIN, 25, chosen),
-            row(chosen, GAIN, 4, chosen, term="a"),
-            row(chosen, GAIN, 6, chosen, term="b"),
             row(chosen, GAIN, 10, chosen),
-            row(chosen, GAIN, 3, chosen, term="a", assumptions="varied"),
-            row(chosen, GAIN, -3, chosen, term="b", assumptions="varied"),
-            row(chosen, GAIN, 7, chosen, assumptions="varied"),
-            row(chosen, OVER, 30, chosen, assumptions="varied"),
-            row("the plan", OVER, 20, chosen, assumptions="varied"),
+            row(chosen, GAIN, 3, chosen, term="a"),
+            row(chosen, GAIN, -3, chosen, term="b"),
+            row(chosen, f"{RISK}, at one end", 2, chosen, assumption="x", deciding=True),
+            row(chosen, f"{RISK}, at one end", 1, chosen, assumption="y", deciding=False),
+            row(chosen, OVER, 30, chosen),
+            row("the plan", OVER, 20, chosen),
         ]
     results = PaperResults(load_plan(), folder)
     results.folder("choices").mkdir()
@@ -56,18 +56,20 @@ def numbers_of(folder, chosen):
 def test_each_case_has_its_own_terms_and_levels(tmp_path):
     numbers = numbers_of(tmp_path, chosen="a; b")
     for case, option in {"plan": "the plan", "chosen": "a; b", "longest": "c", "safest": "d"}.items():
-        survival, risk = (numbers[f"choices.posterior.{key}.{case}"] for key in ("holds", "war"))
+        survival, risk = (numbers[f"choices.{key}.{case}"] for key in ("holds", "war"))
         assert survival.what == option
         assert (100 * survival.value, 100 * risk.value) == pytest.approx(LEVELS[option])
-        assert survival.high - survival.low == pytest.approx(0.1)
-    values = [numbers[f"choices.{name}"].value for name in ("gain", "range", "over.chosen", "over.plan")]
-    assert values == pytest.approx([0.1, 0.07, 0.3, 0.2])
+        assert survival.high - survival.low == pytest.approx(0.02)
+        assert numbers[f"choices.default.war.{case}"].value == pytest.approx(risk.value / 2)
+    values = [numbers[f"choices.{name}"].value for name in ("gain", "over.chosen", "over.plan")]
+    assert values == pytest.approx([0.1, 0.3, 0.2])
+    assert numbers["choices.deciding"].what == "x"
     assert (numbers["choices.clear"].what, numbers["choices.idle"].what) == ("“a”", "“b”")
 
 
 def test_no_choice_is_claimed_if_no_option_is_within_the_limit(tmp_path):
     numbers = numbers_of(tmp_path, chosen=None)
     verdicts = judge(CLAIMS, numbers)
-    assert math.isnan(numbers["choices.posterior.holds.chosen"].value)
+    assert math.isnan(numbers["choices.holds.chosen"].value)
     assert verdicts["choice-lead"].say.startswith("Other terms bring no clear gain")
     assert verdicts["choice"].say.startswith("No option")

@@ -645,7 +645,9 @@ def test_the_code_for_sampled_studies_and_for_talks_prints_their_numbers(name, s
 def test_the_code_for_the_choice_prints_its_numbers(tmp_path):
     results = PaperResults(load_plan(), tmp_path)
     options = {"troops": [22_500, 60_000], "framework.deployment.on_line": [False, True]}
-    chosen = ceasefire.design(options, runs=200, draws=0, out=results.folder("choices"), workers=1)
+    chosen = ceasefire.design(
+        options, runs=200, draws=20, limit={"war_risk": 0.5}, out=results.folder("choices"), workers=1
+    )
     assert chosen.settings is not None
     numbers = registry(other_numbers(results))
     assert not_printed(FINDINGS["choice"], numbers, design={"choices": chosen}.get) == []

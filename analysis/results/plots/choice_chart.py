@@ -11,7 +11,7 @@ from analysis.answers.choice_options import ReportedOptions, bound_words
 from analysis.charts.axes import axes_or_new
 from analysis.charts.colours import GREEN, GREY, Colour
 from analysis.charts.frame import plain
-from analysis.charts.heading import add_heading
+from analysis.charts.heading import WIDTH, add_heading, heading_height
 from analysis.charts.labels import place_labels
 from analysis.estimation.estimates import Estimate
 from environment.support.formatting import filled
@@ -21,13 +21,14 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 LABEL_LETTERS, AXIS_LETTERS = 36, 24
+PLOT_HEIGHT = 3.4
 EDGE = 0.02
 """The share of the axis that leaves room for a marker at zero."""
 
 
 def plot_choice(options: ReportedOptions, finding: str, notes: Sequence[str], ax: Axes | None) -> Axes:
     """Plot the quantity to improve against the first limited quantity. Without a `finding`, there are no notes."""
-    axes = axes_or_new(ax)
+    axes = axes_or_new(ax, (WIDTH, PLOT_HEIGHT + heading_height(finding, notes)))
     limit = options.goal.limits[0]
     across, upwards = options.risks(limit).measure.for_chart, options.gains.measure.for_chart
     places: dict[int, tuple[float, float]] = {}

@@ -11,28 +11,39 @@ from analysis.estimation.goal import USUAL_LIMITS
 from analysis.estimation.verdicts import is_change
 from analysis.wording.named_numbers import NamedEstimate, name_of, number
 from ceasefire.publishing.paper.plan import PaperResults
-from ceasefire.publishing.paper.varied_terms import MONTE_CARLO, RANGE
+from ceasefire.publishing.paper.varied_terms import MONTE_CARLO
 from environment.support.formatting import listed
 from experiments.designs.option_studies import CHOICES
 
 SURVIVAL, RISK = "one-year survival", "yearly risk of direct war"
-COLUMNS = ["option", "chosen", "term", "assumptions", "quantity", "estimate", *RANGE, *MONTE_CARLO]
+COLUMNS = [
+    "option",
+    "chosen",
+    "term",
+    "assumptions",
+    "assumption",
+    "deciding",
+    "quantity",
+    "estimate",
+    *MONTE_CARLO,
+]
 GAIN, OVER = f"change in {SURVIVAL}", f"share of sets over the limit on the {RISK}"
 
 
 def choice_numbers(results: PaperResults) -> Iterator[NamedEstimate]:
     """Yield the numbers of the choice. Those that need a chosen option are unknown if none is within the limit.
 
-    ``posterior.holds.CASE`` and ``posterior.war.CASE`` have the option's terms as their description. CASE is "plan",
-    "chosen", "safest" or "longest". ``clear`` and ``idle`` count and name the terms of the choice that add something
-    clear under other assumptions, and those that do not.
+    ``holds.CASE`` and ``war.CASE`` are averages over the sets of assumptions, and have the option's terms as their
+    description. CASE is "plan", "chosen", "safest" or "longest". With ``default.``, they are the default case.
+    ``clear`` and ``idle`` count and name the terms of the choice that add something clear, and those that do not.
+    ``deciding`` does so for the assumptions that decide its risk.
     """
-    rows = pd.read_csv(results.file(CHOICES)).reindex(columns=COLUMNS)
-    is_varied, is_term, is_chosen = rows["assumptions"].notna(), rows["term"].notna(), rows["chosen"]
+    every = pd.read_csv(results.file(CHOICES)).reindex(columns=COLUMNS)
+    rows, at_defaults = (every[every["assumptions"] == each] for each in ("varied", "default"))
 
-    def cited(name: str, matching: pd.DataFrame, interval: tuple[str, str], digits: int = 2) -> NamedEstimate:
+    def cited(name: str, matching: pd.DataFrame, digits: int = 2) -> NamedEstimate:
         [row] = matching.reset_index().reindex([0]).fillna({"option": "none"}).to_dict("records")
-        value, low, high = (row[column] / 100 for column in ("estimate", *interval))
+        value, low, high = (row[column] / 100 for column in ("estimate", *MONTE_CARLO))
         about = {"what": row["option"], "source": f"answer.csv: {row['quantity']} with {row['option']}"}
         replay = (results.at_default().command(CHOICES),)
         return number(
@@ -42,18 +53,20 @@ def choice_numbers(results: PaperResults) -> Iterator[NamedEstimate]:
     survival, risk, gain, over = (rows[rows["quantity"] == each] for each in (SURVIVAL, RISK, GAIN, OVER))
     cases = {
         "plan": survival.head(1),
-        "chosen": survival.loc[is_chosen],
+        "chosen": survival[survival["chosen"]],
         "safest": risk.nsmallest(1, "estimate"),
         "longest": survival.nlargest(1, "estimate"),
     }
     for case, found in cases.items():
-        is_case = rows["option"].isin(found["option"])
-        yield cited(f"posterior.holds.{case}", survival.loc[is_case], RANGE)
-        yield cited(f"posterior.war.{case}", risk.loc[is_case], RANGE, digits=3)
-        yield cited(f"over.{case}", over.loc[is_case], MONTE_CARLO)
-    yield cited("gain", gain.loc[is_chosen & ~is_term & ~is_varied], MONTE_CARLO)
-    yield cited("range", gain.loc[is_chosen & ~is_term & is_varied], RANGE)
-    yield from _terms(gain.loc[is_term & is_varied])
+        for prefix, source in (("", rows), ("default.", at_defaults)):
+            own = source[source["option"].isin(found["option"])]
+            yield cited(f"{prefix}holds.{case}", own[own["quantity"] == SURVIVAL])
+            yield cited(f"{prefix}war.{case}", own[own["quantity"] == RISK], digits=3)
+        yield cited(f"over.{case}", over[over["option"].isin(found["option"])])
+    yield cited("gain", gain[gain["chosen"] & gain["term"].isna()])
+    yield from _terms(gain[gain["term"].notna()])
+    deciding = [*rows.loc[rows["deciding"].eq(True), "assumption"].unique()]
+    yield number(name_of(CHOICES, "deciding"), len(deciding), digits=0, what=listed(deciding))
     yield number(name_of(CHOICES, "limit"), USUAL_LIMITS["war_risk"], what=f"limit on the {RISK}")
 
 

@@ -3,7 +3,8 @@
 import numpy as np
 import pytest
 
-from analysis.estimation.choice import FINALISTS, Risk, Stage, most_search_runs, regret, search
+from analysis.estimation.choice import FINALISTS, Risk, Stage, most_search_runs, search
+from analysis.estimation.choice_over_sets import regret
 from analysis.estimation.estimates import Paired, mean_estimate
 
 LIMIT, COUNT, RUNS = 0.01, 400, 2000
