@@ -43,7 +43,7 @@ COMMANDS = {
     "design": Feature(
         f"design --vary framework.tier_3=kept,none SIZE {OUT}",
         "--vary troops=20k,60k --runs 100 --draws 0",
-        "--vary troops=10k,25k,60k --vary framework.tier_2.deadline_hours=48,72 --runs 2000 --draws 250",
+        "--vary troops=10k,25k,60k --vary framework.tier_2.deadline_hours=48,72 --runs 600 --draws 10",
     ),
     "outlook": Feature(f"outlook --day 60 --runs SIZE {ONE}", 400, 4000),
     "talks": Feature("talks --seed 5 SIZE", "", "--set reliability=0.55"),
