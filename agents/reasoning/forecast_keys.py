@@ -17,6 +17,8 @@ from environment.frameworks.framework import TIER_KEYS, Framework, leaves
 
 UNREAD = ("deployment", "breach")
 """The clauses that no forecast reads: it assumes a full deployment, and a breach that counts."""
+UNREAD_OF_TIER = ("deadline_hours", "expected_hours")
+"""The same for a tier's own clauses: the sides wait for a force as long as they will, whatever was promised."""
 
 
 def forecast_keys(world: World, side: int, credibility: float) -> list[Hashable]:
@@ -40,7 +42,8 @@ def _clause_digests(framework: Framework) -> list[bytes]:
     groups: dict[str, dict[str, object]] = {}
     for key, leaf in leaves(framework).items():
         group, _, name = key.partition(".")
-        groups.setdefault(group, {})[name] = leaf.value
+        if not (group in TIER_KEYS and name in UNREAD_OF_TIER):
+            groups.setdefault(group, {})[name] = leaf.value
     shared = {group: clauses for group, clauses in groups.items() if group not in (*TIER_KEYS, *UNREAD)}
     return [_digest((shared, groups[tier])) for tier in TIER_KEYS if tier in groups]
 

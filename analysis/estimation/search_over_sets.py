@@ -15,12 +15,13 @@ from analysis.estimation.choice import Places, Risk, Selection, Simulate, Stage
 from analysis.estimation.estimates import Floats, Paired
 from experiments.uncertainty.parameter_sets import BLOCK
 
-FINALISTS, MOST_WITHOUT_ROUND = 6, 12
-"""The options that the rounds leave, and the most that all become finalists."""
+FINALISTS = 6
 CUT = 4
 """The factor by which a round reduces the options."""
 ROUND_SIZE, FEWEST_SETS, LARGEST_SHARE = 12, 8, 0.4
 """A round divides the sets of this many finalists among its options. Each gets from so many sets to such a share."""
+SHARE_FOR_AN_OPTION = 1 / 60
+"""Limits that share in a round of few options, which drops only the worst."""
 ERRORS = (0.0, 1.0, 2.0, -1.0)
 """By how many standard errors a round may have underestimated the risks, in the order in which it allows for them."""
 MOST_DOUBTFUL, DOUBT_FACTOR = 2, 4
@@ -33,8 +34,10 @@ UNSEEN_SETS = 4
 
 def rounds(count: int, sets: int) -> Iterator[tuple[int, int, int]]:
     """Yield, for each round before the finalists, its number of options, the sets of each, and how many it keeps."""
-    while count > MOST_WITHOUT_ROUND:
-        each = max(FEWEST_SETS, int(sets * min(ROUND_SIZE / count, LARGEST_SHARE)))
+    while count > FINALISTS:
+        each = max(
+            FEWEST_SETS, int(sets * min(ROUND_SIZE / count, LARGEST_SHARE, SHARE_FOR_AN_OPTION * count))
+        )
         kept = count // CUT if count // CUT > 2 * FINALISTS else FINALISTS
         yield count, each, kept
         count = kept
@@ -42,9 +45,8 @@ def rounds(count: int, sets: int) -> Iterator[tuple[int, int, int]]:
 
 def most_search_sets(count: int, sets: int) -> int:
     """Return the most blocks of runs that `search_over_sets` needs. Each has one option and one set."""
-    finalists = count if count <= MOST_WITHOUT_ROUND else FINALISTS
     halving = sum(options * each for options, each, _ in rounds(count, sets))
-    return halving + sets * (finalists + DOUBT_FACTOR * min(count, MOST_DOUBTFUL))
+    return halving + sets * (min(count, FINALISTS) + DOUBT_FACTOR * min(count, MOST_DOUBTFUL))
 
 
 def search_over_sets(options: Places, simulate: Simulate, sets: int) -> Selection:

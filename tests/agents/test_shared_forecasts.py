@@ -47,7 +47,8 @@ def neighbours(scenario, dice):
     groups = dict.fromkeys(key.partition(".")[0] for key in clauses)
     for group in groups:
         keys = [key for key in clauses if key.partition(".")[0] == group]
-        for changed in (keys, [dice.pick(keys)]):
+        unread = [key for key in keys if key.endswith(forecast_keys.UNREAD_OF_TIER)]
+        for changed in filter(None, (keys, [dice.pick(keys)], unread)):
             other = clauses | {key: drawn_frameworks._value(dice, key, clauses) for key in changed}
             try:
                 text = drawn_frameworks.text(drawn_frameworks.repaired(dice, other), "neighbour")

@@ -12,10 +12,10 @@ import pytest
 
 import ceasefire
 from ceasefire.api import margin
+from ceasefire.page.tools.folders import stored_answer
 from environment.errors import notice
 from environment.support.platforms import shell_split
 from experiments.talks import engine, run_cache
-from ceasefire.page.tools.folders import stored_answer
 from tests.support.command_line import ceasefire as command
 from tests.support.command_line import printed
 from tests.support.processes import ROOT, environment, finish

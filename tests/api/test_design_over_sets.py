@@ -42,7 +42,7 @@ def test_the_limit_applies_to_the_average_and_the_default_case_is_a_column(monke
     monkeypatch.setattr("tests.support.assumed_runs.USUAL", LOW)  # so that the default is favourable
     limit = {"war_risk": (true_risk(50_000) + true_risk(90_000)) / 2 + 0.01}
     assert invented(TROOPS, limit=limit, runs=80).settings == {"troops": 90_000}
-    result = invented(TROOPS, limit=limit, runs=80, draws=60, out="out")
+    result = invented(TROOPS, limit=limit, runs=80, draws=80, out="out")
     assert result.settings == {"troops": 50_000}
 
     chosen = result.tidy().query("chosen").set_index(["assumptions", "quantity"])["estimate"]
@@ -116,7 +116,7 @@ def test_the_partners_contribution_is_averaged_over_the_same_sets_as_survival():
 
 
 def of_release_3(place):
-    with tarfile.open(ROOT / "tests/released/stored-3.0.0/design.tar.xz") as archive:
+    with tarfile.open(ROOT / "tests/released/stored-3.0.0/tried-design.tar.xz") as archive:
         archive.extractall(place, filter="data")
     return place / "design"
 

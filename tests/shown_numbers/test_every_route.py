@@ -170,6 +170,9 @@ def test_no_kind_of_result_is_left_out():
         "TermsExhibit",
     }  # of "ranges" and "terms of talks"
     unstored = {"Breakdown", "BreakdownExhibit", "Comparison"}  # no folder opens as one of these
-    own_tests = {"ChoiceAnswer"}  # its cases depend on the runs: see tests/api/test_design.py
+    own_tests = {
+        "ChoiceAnswer",
+        "AnswerUnderViews",
+    }  # the runs choose their cases: see tests/api/test_design*.py
     assert writers - {kind.writer for kind in KINDS.values()} <= delegating | parts | unstored | own_tests
     assert {*get_args(Method.__value__)} < {*KINDS}
