@@ -393,11 +393,13 @@ def belief_warning(options: ReportedOptions) -> str:
     )
 
 
-def breach_note(options: ReportedOptions, limit: Limit, subject: str, share: float, before: float) -> Note:
-    """Return the note on the `share` of sets in which a `subject` breaks a limit, and that of the reference."""
+def breach_note(
+    options: ReportedOptions, limit: Limit, subject: str, sets: str, share: float, before: float
+) -> Note:
+    """Return the note on the `share` of some `sets` in which a `subject` breaks a limit, and that of the reference."""
     name = f"the limit on {options.risks(limit).measure.noun}" if options.goal.limits[1:] else "the limit"
     against = f" ({options.reference_name}: {format_percent(before, 0)})" if options.choice else ""
-    text = f"{subject} breaks {name} in about {format_percent(share, 0)} of the sets of assumptions{against}."
+    text = f"{subject} breaks {name} in about {format_percent(share, 0)} of {sets}{against}."
     return Note(text, Rank.WARNING if share >= NOTABLE_BREACH else Rank.CAVEAT)
 
 

@@ -111,7 +111,8 @@ class AnswerOverSets(ChoiceAnswer):
         if choice is not None:
             for limit in self._goal.limits:
                 shares = (self._over_sets.share_over(limit, point).value for point in (choice, REFERENCE))
-                yield breach_note(self.options, limit, "The limit applies to an average. The choice", *shares)
+                subject = "The limit applies to an average. The choice"
+                yield breach_note(self.options, limit, subject, "the sets of assumptions", *shares)
             yield from map(self._deciding_line, self.deciding)
             if not self.deciding:
                 yield NONE_DECIDES

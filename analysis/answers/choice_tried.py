@@ -52,10 +52,10 @@ class TriedAnswer(ChoiceAnswer):
 
     def _assumption_notes(self) -> Iterator[str]:
         """Yield how often a limit is broken, the terms that add nothing clear, and what foresight would be worth."""
-        subject = f"Judged from {self._over_sets.sets:,} sets, the choice"
+        subject = f"Judged from {self._over_sets.sets:,} sets of other assumptions, the choice"
         for limit in self._goal.limits:
             shares = (self._over_sets.share_over(limit, point).value for point in (self._chosen, REFERENCE))
-            yield breach_note(self.options, limit, subject, *shares)
+            yield breach_note(self.options, limit, subject, "such sets", *shares)
         idle = [
             f"“{self._term(key)}”"
             for key, gain in self._term_gains_elsewhere.items()

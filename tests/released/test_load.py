@@ -27,6 +27,7 @@ KINDS = {
     "two-frameworks": "ChangeResults",
     "coalition": "ChangeResults",
     "design": "DesignResult",
+    "tried-design": "DesignResult",
     "sobol": "SampledResults",
     "pressure": "TalksResults",
     "talks": "TalksResults",
