@@ -58,7 +58,7 @@ REFUSALS_OF_TALKS = MappingProxyType(
         "--precision": "it aims at the effect on violence. Give talks a fixed number of runs, or use --margin",
         "--split": (
             "the effect on talks cannot be split into deterrence and denial. "
-            "`ceasefire compare --split` splits the effect on a signed cease-fire"
+            "A comparison without a quantity of the talks can split the effect on a signed cease-fire"
         ),
     }
 )

@@ -47,7 +47,9 @@ def test_changes_between_frameworks_allow_for_every_pair(count, pairs):
     cases = [(0, 0, 0.004), (200, 0, 0.004), (0, 400, 0.004)]
     answer = invented({"frameworks": FRAMEWORKS[:count]}, *cases[:count]).answer()
     changes = answer_table(answer).query("quantity == 'change in one-year survival'")
-    assert changes["comparisons"].tolist() == [pairs] * (count - 1)
+    assert (
+        changes["comparisons"].tolist() == [pairs] * (count - 1) ** 2
+    )  # from the plan, and between the others
 
 
 @pytest.mark.slow
