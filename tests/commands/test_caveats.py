@@ -12,7 +12,7 @@ from matplotlib.figure import Figure
 from matplotlib.text import Text
 
 import ceasefire
-from analysis.charts import frame
+from analysis.charts import frame, heading
 from ceasefire.api.briefings import briefing
 from ceasefire.documents.briefing.annexes import annex_studies
 from ceasefire.documents.briefing.cases import brief_study
@@ -46,9 +46,11 @@ def texts_of(figure: Figure) -> str:
 
 @pytest.fixture
 def figures(monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """The texts of each figure that is rendered; laying them out is skipped."""
+    """The texts of each figure that is rendered, with any exhibit right above it; laying them out is skipped."""
     shown: list[str] = []
-    monkeypatch.setattr(frame, "_lay_out", lambda figure: shown.append(texts_of(figure)))
+    monkeypatch.setattr(
+        frame, "_lay_out", lambda figure: shown.append(texts_of(figure) + heading._SAID_ABOVE.get())
+    )
     return shown
 
 

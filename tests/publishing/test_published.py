@@ -395,8 +395,8 @@ source = "a test"
 meaning = "a mechanism that is switched off"
 
 [line.openings]"""
-EVERYTHING = len(PUBLISHED.plan.steps) + len(listed_frameworks()) + 5
-"""The number of steps: the paper's, the briefings, web answers, Ask, the dashboard, package values and the exercise."""
+EVERYTHING = len(PUBLISHED.plan.steps) + len(listed_frameworks()) + 6
+"""The number of steps: the paper's, the briefings, web answers, Ask, the dashboard, two valuations and the exercise."""
 
 
 @needs_git
