@@ -75,9 +75,9 @@ def _run_lists() -> list[RunList]:
     return [*controls, *(run_list for each in values.values() for run_list in each.run_lists())]
 
 
-def _key() -> Key:
+def _key(probe: str | None = None) -> Key:
     """Return the file's current key. It names no scenario, because each list has the digest of its own."""
-    return current_key(deals.described(), CONTROL_RUNS, int(schema()["worth.seed"].value))
+    return current_key(deals.described(), CONTROL_RUNS, int(schema()["worth.seed"].value), probe)
 
 
 @cache
@@ -94,6 +94,8 @@ def _read() -> tuple[Any, StoredRuns]:
 
 @cache
 def _why_unusable() -> str:
+    if reason := _key(probe="").why_outdated(_read()[0], ignored=(*NOT_IN_KEY, "probe")):
+        return reason  # without the time that simulating the probe takes
     announce_probe()
     return _key().why_outdated(_read()[0], ignored=NOT_IN_KEY)
 
