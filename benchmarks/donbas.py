@@ -38,7 +38,7 @@ from environment.rules.draws import DAY
 from experiments.compiled import run, simulate_many
 from experiments.settings.scenario import Scenario, resolve
 from experiments.uncertainty.posterior import spaced_draws
-from experiments.versioning.identity import SEMANTICS
+from experiments.versioning.identity import CEASEFIRE_SEMANTICS
 
 type Record = dict[str, Any]
 
@@ -93,7 +93,7 @@ def measure(comparisons: Mapping[str, Comparison], runs: int, seed: int = 1) -> 
     }
     daily = {name: _daily_events(comparisons[name]) for name in MINSK}
     model = model_figures([baseline_events(daily[name], AFTER_WIND_DOWN) for name in MINSK], runs, seed)
-    return {"semantics": SEMANTICS, "truces": truces, "daily": daily, "model": model}
+    return {"semantics": CEASEFIRE_SEMANTICS, "truces": truces, "daily": daily, "model": model}
 
 
 def _daily_events(comparison: Comparison) -> list[int]:

@@ -58,7 +58,6 @@ from experiments.running.warmup import warm
 from experiments.storage.export_folder import ExportKind, export_to
 from experiments.storage.kept_runs import describe_kept_runs
 from experiments.sweep import design_of
-from experiments.versioning.model_record import recorded
 
 FIGURE, PAPER = "reliability.png", "paper.pdf"
 """The two files that are written next to the findings page instead of into its subfolder."""
@@ -149,7 +148,7 @@ def _check(published: CommittedEstimates) -> None:
 def _write_stored(published: CommittedEstimates, page: Path | None, front: Readme | None) -> None:
     """Write the documents from the committed estimates. Only ``--check`` simulates the probe; here it is trusted."""
     for name in published.plan.steps:
-        if reason := published.why_outdated(name, recorded().probe):
+        if reason := published.why_outdated(name, probes=False):
             raise CeasefireError(
                 f"the estimates of {name} are outdated, because {reason}. Run:\n  {REGENERATE}"
             )

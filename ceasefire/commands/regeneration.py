@@ -22,6 +22,7 @@ from ceasefire.publishing.paper.committed import CommittedEstimates
 from ceasefire.publishing.paper.plan import STUDIES, PaperPlan, PaperResults, with_wording_of
 from environment.errors import CeasefireError
 from environment.support.formatting import format_duration
+from experiments.designs.kinds import TALKS
 from experiments.running.workers import processors
 from experiments.settings.scenario import listed_frameworks
 from experiments.talks.earlier import shipped as package_values
@@ -54,7 +55,7 @@ class Step:
 
 def basis(plan: PaperPlan) -> str:
     """Return a short digest of the model's version and behaviour, which names the default results folder."""
-    return digest_of(current_key(None, 0)._replace(estimator=0))[:8]
+    return digest_of(current_key(TALKS, None, 0)._replace(estimator=0))[:8]
 
 
 def outdated_steps(estimates: CommittedEstimates) -> dict[str, str]:

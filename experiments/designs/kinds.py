@@ -19,6 +19,7 @@ from environment.talks.packages import refuse_added
 from experiments.engines import ENGINES, custom_parties
 from experiments.settings import scenario as scenarios
 from experiments.settings.plain_names import DAYS, TALKS_DAYS
+from experiments.versioning import identity
 from experiments.versioning.earlier_versions import version_number
 from packaging_support.names import load_module
 
@@ -70,6 +71,13 @@ class UsualChoice(NamedTuple):
     quantity: str
     limits: Mapping[str, float]
     runs: int
+
+
+class Versions(NamedTuple):
+    """The model version that last changed a kind of run, and the version of its estimators."""
+
+    model: int
+    estimator: int
 
 
 class StudyKind(ABC):
@@ -153,6 +161,14 @@ class StudyKind(ABC):
         return name
 
     @abstractmethod
+    def versions(self) -> Versions:
+        """Return the versions in the key of a published result (`experiments.versioning.outdated`)."""
+
+    @abstractmethod
+    def probe_digest(self) -> str:
+        """Return the digest of the probe runs on which these results depend (`experiments.versioning.probe`)."""
+
+    @abstractmethod
     def resolver(self, fixed_parameters: bool = True) -> Resolver:
         """Return the function that resolves and validates a design point."""
 
@@ -231,6 +247,14 @@ class Ceasefires(StudyKind):
     fixed_error = ""
     tolerance = 0.0
     without_response = staticmethod(scenarios.without_response)
+
+    def versions(self) -> Versions:
+        """Return the versions of cease-fires, which no change to the talks affects."""
+        return Versions(identity.CEASEFIRE_SEMANTICS, identity.CEASEFIRE_ESTIMATOR)
+
+    def probe_digest(self) -> str:
+        """Return the digest for the probe's cease-fires."""
+        return str(load_module("experiments.versioning.probe").ceasefire_probe_digest())
 
     def resolver(self, fixed_parameters: bool = True) -> Resolver:
         """Return the resolver of scenarios. Settings may be ranges unless the parameters are fixed."""
@@ -313,6 +337,14 @@ class Talks(StudyKind):
     fixed_error = "More runs do not reduce the error of the package values, but a larger worth.runs does."
     tolerance = 1e-10  # the last bit of a package value can depend on the machine that simulated it
     without_response = None
+
+    def versions(self) -> Versions:
+        """Return the versions of talks. Every model version changes them, because talks contain cease-fires."""
+        return Versions(identity.SEMANTICS, identity.TALKS_ESTIMATOR)
+
+    def probe_digest(self) -> str:
+        """Return the digest of the whole probe."""
+        return str(load_module("experiments.versioning.probe").probe_digest())
 
     def check_points(self, points: Iterable[Any]) -> None:
         """Raise `BadInput` if a package would override one of the user's settings."""

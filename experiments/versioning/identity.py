@@ -14,12 +14,15 @@ from __future__ import annotations
 from typing import Any
 
 SEMANTICS = 15
+CEASEFIRE_SEMANTICS = 15
+"""The model version that last changed a cease-fire. Later versions differ from it only in the talks."""
 SELECTABLE = (9, 10, 11, 12, 13, 14)
 """The versions that the setting ``model_version`` can select (`experiments.versioning.earlier_versions`)."""
 SELECTED = "model_version_selected"
 """The key of provenance.json that says that the study selected an earlier version."""
-ESTIMATOR = 5
-"""The version of the estimators. Increment it whenever the same runs can give other published estimates."""
+CEASEFIRE_ESTIMATOR = 5
+TALKS_ESTIMATOR = 5
+"""The estimators' version for each kind of study. Increment it if the same runs can give other published estimates."""
 NUMERICAL = ("numba", "numpy")  # their versions can affect the outcomes of a run
 LIBRARIES = (*NUMERICAL, "pyarrow")  # their versions affect the bytes of a shard
 SHORT = 16  # hexadecimal digits of a scenario's digest in a row

@@ -1,6 +1,6 @@
 """Read the record of a model version, and describe a scenario by how it departs from the recorded defaults.
 
-``model_versions/N.json`` holds the default of every parameter, the outcomes that the probe reads, and its digest
+``model_versions/N.json`` holds the default of every parameter, the outcomes that the probe reads, and its digests
 (`experiments.versioning.probe`). ``python -m tests.support.regolden`` writes it.
 """
 
@@ -20,11 +20,15 @@ from experiments.versioning.earlier_versions import FOLDER, KEY
 
 
 class ModelRecord(NamedTuple):
-    """What one model version does. All fields are empty if the version has not been recorded."""
+    """What one model version does. All fields are empty if the version has not been recorded.
+
+    `probe` is the digest of all probe runs, and `ceasefires` that of those without talks.
+    """
 
     probe: str = ""
     outcomes: tuple[str, ...] = ()
     defaults: Mapping[str, Any] = {}
+    ceasefires: str = ""
 
 
 def record_file(model_version: int | None = None) -> Path:
@@ -42,7 +46,9 @@ def _read(file: Path) -> ModelRecord:
     if not file.is_file():
         return ModelRecord()
     stored = json.loads(file.read_text("utf-8"))
-    return ModelRecord(stored["probe"], tuple(stored["outcomes"]), stored["defaults"])
+    return ModelRecord(
+        stored["probe"], tuple(stored["outcomes"]), stored["defaults"], stored.get("ceasefires", "")
+    )
 
 
 def values_of(scenario: Scenario | Setting) -> dict[str, Any]:
@@ -70,10 +76,12 @@ def departures(scenario: Scenario | Setting, model_version: int | None = None) -
 
     A parameter that has been added since the record is compared with its current default. Adding one therefore changes
     no description, whereas changing a recorded default changes the description of every scenario that uses it.
-    The record is that of the current version, or of an earlier `model_version`.
+    The record is that of an earlier `model_version`, or else of the version that last changed this kind of run.
     """
-    values, then = values_of(scenario), recorded(model_version).defaults
-    current = current_defaults(isinstance(scenario, Setting), model_version)
+    is_talks = isinstance(scenario, Setting)
+    latest = identity.SEMANTICS if is_talks else identity.CEASEFIRE_SEMANTICS
+    values, then = values_of(scenario), recorded(model_version or latest).defaults
+    current = current_defaults(is_talks, model_version)
     usual = {key: then.get(key, now) for key, now in current.items()}
     differing = {key: value for key, value in values.items() if value != usual.get(key)}
     parts = {_part(key) for key in values}

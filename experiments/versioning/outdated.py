@@ -16,15 +16,14 @@ from environment.support.toml_files import read_toml
 from environment.talks.parameters import is_drawn
 from environment.talks.parameters import schema as talks_schema
 from experiments.designs.design import build_design
+from experiments.designs.kinds import StudyKind
 from experiments.designs.study import DEFAULT_SEED, Study
 from experiments.settings.scenario import Scenario
 from experiments.talks.earlier.added_effects import AddedEffects
 from experiments.talks.run_cache import simulated
 from experiments.talks.setting import Setting
 from experiments.uncertainty.parameter_sets import fixed_keys, ordered_draws
-from experiments.versioning import identity
-from experiments.versioning.model_record import departures, digest_of
-from experiments.versioning.probe import probe_digest
+from experiments.versioning.model_record import departures, digest_of, recorded
 
 WORDING = {"title", "question", "own_question", "quantity", "answer", "figure"}
 """The fields of a study that affect no number."""
@@ -49,7 +48,7 @@ class Key(NamedTuple):
     Attributes
     ----------
     model, estimator
-        The versions in `experiments.versioning.identity`.
+        The versions in `experiments.versioning.identity` for the kind of study.
     probe
         The digest of `experiments.versioning.probe`.
     scenarios
@@ -82,19 +81,23 @@ def read_precomputed(path: Path) -> dict[str, Any]:
     return content
 
 
-def current_key(scenarios: Any, runs: int, seed: int = DEFAULT_SEED, probe: str | None = None) -> Key:
+def current_key(
+    kind: StudyKind, scenarios: Any, runs: int, seed: int = DEFAULT_SEED, probes: bool = True
+) -> Key:
     """Return the key that a result would have if it were simulated now.
 
     Parameters
     ----------
+    kind
+        The kind of its runs. Each kind has its own versions and probe, so a change to the talks outdates no cease-fire.
     scenarios
         A JSON-compatible description of what is simulated, built with `describe` or `describe_study`.
-    probe
-        A digest to use instead of simulating the probe, for callers that must work without the engine.
+    probes
+        Whether the probe is simulated. Callers that must work without the engine take its recorded digest instead.
     """
-    probe = probe_digest() if probe is None else probe
-    scenarios = digest_of([scenarios, ordered_draws()])
-    return Key(identity.SEMANTICS, probe, identity.ESTIMATOR, scenarios, runs, seed)
+    model, estimator = kind.versions()
+    probe = kind.probe_digest() if probes else recorded(model).probe
+    return Key(model, probe, estimator, digest_of([scenarios, ordered_draws()]), runs, seed)
 
 
 def describe(scenario: Scenario | Setting) -> list[Any]:

@@ -339,8 +339,8 @@ def test_a_sweep_of_round_reliabilities_announces_precomputed_values(capsys):
 def test_the_check_of_the_precomputed_values_is_announced_when_it_takes_time(
     is_probed, progress, capsys, monkeypatch
 ):
-    monkeypatch.setattr("experiments.versioning.probe.is_probed", lambda: is_probed)
-    monkeypatch.setattr("experiments.versioning.outdated.probe_digest", str)
+    monkeypatch.setattr("experiments.versioning.probe.is_probed", lambda _: is_probed)
+    monkeypatch.setattr("experiments.versioning.probe.probe_digest", str)
     with showing_progress(progress):
         shipped._why_unusable.__wrapped__()
     assert ("checking once" in capsys.readouterr().err) == (progress and not is_probed)

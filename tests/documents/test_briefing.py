@@ -647,6 +647,6 @@ def test_a_precomputed_briefing_survives_a_round_trip():
 
 
 def test_a_precomputed_briefing_of_another_model_version_is_ignored(monkeypatch):
-    monkeypatch.setattr(shipped, "SEMANTICS", SEMANTICS + 1)
+    monkeypatch.setattr(shipped, "CEASEFIRE_SEMANTICS", SEMANTICS + 1)
     assert shipped.load("multi-tier") is None
     assert shipped.load("../data/multi-tier") is None

@@ -43,7 +43,7 @@ from experiments.designs.study import load_study
 from experiments.settings.scenario import resolve
 from experiments.storage.finishing import mark_finished
 from experiments.talks.earlier import shipped as worth
-from experiments.versioning import identity, outdated
+from experiments.versioning import identity, probe
 from experiments.versioning.model_record import values_of
 from tests.support.command_line import ceasefire
 from tests.support.made_numbers import CLAIMS, made_paper
@@ -242,7 +242,7 @@ def test_outdated_package_values_are_regenerated_before_the_studies(results, mon
 def test_the_default_results_folder_changes_with_the_model(monkeypatch):
     before = basis(load_plan())
     assert basis(load_plan()) == before and len(before) == 8
-    monkeypatch.setattr(outdated, "probe_digest", lambda: "0" * 16)
+    monkeypatch.setattr(probe, "probe_digest", lambda: "0" * 16)
     changed = basis(load_plan())
     monkeypatch.setattr(identity, "SEMANTICS", 0)
     assert len({before, changed, basis(load_plan())}) == 3
@@ -254,7 +254,7 @@ def test_runs_of_a_model_that_behaves_differently_are_refused_or_moved_aside(res
     results.folder("arming").mkdir()
     (results.folder("arming") / "notes.txt").write_text("mine", "utf-8")
     claim_folder(results, "arming")
-    monkeypatch.setattr(outdated, "probe_digest", lambda: "0" * 16)
+    monkeypatch.setattr(probe, "ceasefire_probe_digest", lambda: "0" * 16)
     with pytest.raises(BadInput, match=r"behaves differently.*move this folder away"):
         claim_folder(results, "arming")
     claim_folder(results, "arming", movable=True)
@@ -267,7 +267,7 @@ def test_new_estimators_keep_the_runs_of_a_sweep_but_not_a_finished_table(result
     for name in ("arming", "learning"):
         claim_folder(results, name)
         results.folder(name).mkdir()
-    monkeypatch.setattr(identity, "ESTIMATOR", 99)
+    monkeypatch.setattr(identity, "CEASEFIRE_ESTIMATOR", 99)
     claim_folder(results, "arming")
     assert key_of_runs(results, "arming")["estimator"] == 99
     with pytest.raises(BadInput, match="estimators have changed"):
@@ -311,7 +311,7 @@ def test_every_study_of_the_paper_has_the_runs_of_the_headline():
 @pytest.mark.slow
 def test_a_study_is_simulated_with_the_seed_of_its_file_and_keeps_it_in_its_key(tmp_path):
     results = PaperResults(load_plan(), tmp_path, seed=7)
-    seeds = [step_key(results, name, probe="").seed for name in ("doubts", "treaty", "treaty-five-years")]
+    seeds = [step_key(results, name, probes=False).seed for name in ("doubts", "treaty", "treaty-five-years")]
     assert seeds == [7, 1, 2]
 
 

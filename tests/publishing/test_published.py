@@ -297,7 +297,7 @@ def test_options_that_would_have_no_effect_are_refused(words, tmp_path):
 @pytest.mark.long
 @pytest.mark.usefixtures("unrendered")
 def test_a_small_study_is_simulated_again_with_the_committed_estimates(tmp_path):
-    """Detect estimators that have changed although `experiments.versioning.identity.ESTIMATOR` has not."""
+    """Detect estimators that have changed although their version in `experiments.versioning.identity` has not."""
     results = PaperResults(PUBLISHED.plan, tmp_path)
     sweep(results.study("first-month"), results.folder("first-month"), workers=1, progress=False)
     again = pd.read_csv(io.BytesIO(step_files(results, "first-month", None)["first-month.csv"]))

@@ -49,7 +49,10 @@ def write_record() -> Path:
     if not record.probe:
         outcomes = probe.probe_outcomes()
         names = sorted({name for scenario in outcomes for name in scenario})
-        record = model_record.ModelRecord(probe.outcomes_digest(outcomes), tuple(names))
+        ceasefires = probe.outcomes_digest(probe.ceasefire_outcomes())
+        record = model_record.ModelRecord(
+            probe.outcomes_digest(outcomes), tuple(names), ceasefires=ceasefires
+        )
     defaults = dict(sorted({**model_record.current_defaults(), **record.defaults}.items()))
     file.parent.mkdir(exist_ok=True)
     text = json.dumps(record._replace(defaults=defaults)._asdict(), indent=1)

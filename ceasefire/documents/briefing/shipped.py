@@ -20,7 +20,7 @@ from ceasefire.documents.briefing.measurements import Selection
 from experiments.designs.study import DEFAULT_SEED, Study
 from experiments.designs.study_model import HEADLINE_RUNS
 from experiments.settings.scenario import listed_frameworks
-from experiments.versioning.identity import SEMANTICS
+from experiments.versioning.identity import CEASEFIRE_SEMANTICS
 from experiments.versioning.outdated import Key, current_key, describe_study, read_precomputed
 from packaging_support.names import load_module
 
@@ -42,7 +42,7 @@ def load(name: str) -> Briefing | None:
     if name not in listed_frameworks() or not path.is_file():
         return None
     data = json.loads(path.read_text("utf-8"))
-    if data["semantics"] != SEMANTICS:
+    if data["semantics"] != CEASEFIRE_SEMANTICS:
         return None
     rows = {
         (quantity, violator, case): Estimate.from_row(dict(zip(FIELDS, values, strict=False)))
@@ -64,7 +64,7 @@ def text_of(briefing: Briefing) -> str:
             stored = [None if math.isnan(x) else round_significant(x) for x in values]
             numbers.setdefault(violator, {}).setdefault(quantity, {})[case] = stored
     data: dict[str, Any] = {
-        "semantics": SEMANTICS,
+        "semantics": CEASEFIRE_SEMANTICS,
         "key": _key(selection.study)._asdict(),
         "runs": selection.study.runs,
         "seed": selection.seed,
@@ -75,7 +75,8 @@ def text_of(briefing: Briefing) -> str:
 
 
 def _key(study: Study) -> Key:
-    return current_key(describe_study(study), study.runs, DEFAULT_SEED if study.seed is None else study.seed)
+    seed = DEFAULT_SEED if study.seed is None else study.seed
+    return current_key(study.declaration, describe_study(study), study.runs, seed)
 
 
 def why_outdated(name: str) -> str:

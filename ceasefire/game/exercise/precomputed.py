@@ -31,6 +31,7 @@ from ceasefire.game.order_effects import (
 from ceasefire.game.talks_game import ROUNDS, WEEKS_APART
 from ceasefire.game.treaties import MEASURES, RUNS, TREATIES, setting_of
 from environment.support.user_files import write_file
+from experiments.designs.kinds import TALKS
 from experiments.running.progress import bar
 from experiments.storage.journal import journal
 from experiments.versioning import earlier_versions
@@ -142,7 +143,7 @@ def _key(runs: int, count: int | None) -> Key:
     talks = [describe(setting_of(firm, SEMANTICS)) for firm in RUSSIAS.values()]
     values = values_file(SEMANTICS).is_file() and guarantee_values(SEMANTICS).round(6).tolist()
     ceasefires = [describe(Draft(TREATIES[0], each).regime.scenario(SEMANTICS)) for each in GUARANTEES]
-    return current_key([choice, rules, MEASURES, talks, values, ceasefires], runs)
+    return current_key(TALKS, [choice, rules, MEASURES, talks, values, ceasefires], runs)
 
 
 def _paths(exercise: Exercise, flexible: list[int], firm: int) -> Iterator[str]:

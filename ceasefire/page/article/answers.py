@@ -47,6 +47,7 @@ from ceasefire.page.request import CeasefireRequest
 from ceasefire.page.tools.seat import stored_crisis
 from environment.parameters import defaults
 from experiments.compiled import simulate_over_sets
+from experiments.designs.kinds import CEASEFIRES
 from experiments.designs.study import DEFAULT_SEED
 from experiments.settings.scenario import listed_frameworks
 from experiments.storage.journal import journal
@@ -191,7 +192,9 @@ def _key(runs: int) -> Key:
     asked += [{"settings": {"violator": kind}} for kind in TEMPTED]
     requests = (*map(CeasefireRequest.parse, asked), *positions().values())
     scenarios = [describe(request.undrawn) for request in requests]
-    return current_key([DAYS, LONG_YEARS, STORED, [*questions()], [*positions()], scenarios], runs)
+    return current_key(
+        CEASEFIRES, [DAYS, LONG_YEARS, STORED, [*questions()], [*positions()], scenarios], runs
+    )
 
 
 def fingerprint() -> str:

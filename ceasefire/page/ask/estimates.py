@@ -23,6 +23,7 @@ from ceasefire.page.ask.screen import ESTIMATES
 from ceasefire.page.estimates import ARMS, RUNS, Known, arms_of, as_json, compared
 from ceasefire.page.request import CeasefireRequest
 from environment.support.user_files import write_file
+from experiments.designs.kinds import CEASEFIRES
 from experiments.running.in_memory import RecentShards
 from experiments.storage.journal import journal
 from experiments.versioning.outdated import Key, current_key, describe, read_precomputed
@@ -72,7 +73,7 @@ def _key(runs: int) -> Key:
         for option in control.options
     ]
     scenarios = [describe(CeasefireRequest.parse(each).undrawn) for each in (*questions().values(), *singles)]
-    return current_key([all_questions(), scenarios, OVER_SETS, EFFECTS, CHANGES], runs)
+    return current_key(CEASEFIRES, [all_questions(), scenarios, OVER_SETS, EFFECTS, CHANGES], runs)
 
 
 def why_outdated(path: Path = ESTIMATES) -> str:

@@ -23,6 +23,7 @@ from ceasefire.page.replay.opening import opening_replication
 from ceasefire.page.request import CeasefireRequest
 from environment.log import STANCES
 from environment.support.user_files import write_file
+from experiments.designs.kinds import CEASEFIRES
 from experiments.running.in_memory import RecentShards
 from experiments.storage.journal import journal
 from experiments.versioning.outdated import Key, current_key, describe, read_precomputed
@@ -61,7 +62,7 @@ def _key(runs: int, points: Mapping[str, Iterable[Any]] | None = None) -> Key:
         for stance, reliabilities in points.items()
         for reliability in reliabilities
     ]
-    return current_key([scenarios, QUANTITIES, CANDIDATES], runs)
+    return current_key(CEASEFIRES, [scenarios, QUANTITIES, CANDIDATES], runs)
 
 
 def why_outdated(path: Path = FILE) -> str:

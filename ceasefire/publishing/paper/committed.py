@@ -127,16 +127,16 @@ class CommittedEstimates(PaperResults):
         current = {file: with_current_prose(file, table) for file, table in tables.items()}
         return with_provenance(name, current, provenance)
 
-    def why_outdated(self, name: str, probe: str | None = None) -> str:
+    def why_outdated(self, name: str, probes: bool = True) -> str:
         """Return why a step's estimates are outdated; an empty string if they are current.
 
         Parameters
         ----------
-        probe
-            A digest to use instead of simulating the probe.
+        probes
+            Whether the probe is simulated, which needs the engine.
         """
         provenance = self.provenance(name)
-        if reason := step_key(self, name, probe).why_outdated(provenance.get("key")):
+        if reason := step_key(self, name, probes).why_outdated(provenance.get("key")):
             return reason
         if provenance["cited"] != cited_digest(self, name):
             return "paper.toml requests other estimates from it"

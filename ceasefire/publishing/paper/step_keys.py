@@ -11,36 +11,47 @@ from ceasefire.publishing.paper.plan import LEARNING, SIGNS, VALIDATION, PaperRe
 from environment.support.platforms import shell_split
 from environment.support.toml_files import read_toml
 from experiments.designs.assumption_studies import assumption_ranges
+from experiments.designs.kinds import CEASEFIRES, StudyKind
 from experiments.designs.option_studies import USUAL_DRAWS, study_of_options
-from experiments.designs.study import DEFAULT_SEED, load_study
+from experiments.designs.study import DEFAULT_SEED, Study, load_study
 from experiments.settings.scenario import resolve, without_partners, without_response
 from experiments.versioning.model_record import digest_of
 from experiments.versioning.outdated import PROSE, Key, current_key, describe, describe_study
 
 
-def step_key(results: PaperResults, name: str, probe: str | None = None) -> Key:
-    """Return the key that a step's results would have if they were simulated now.
+def step_kind(results: PaperResults, name: str) -> StudyKind:
+    """Return the kind of a step's runs. A command without a study simulates cease-fires."""
+    study = _study_of(results, name)
+    return study.declaration if study else CEASEFIRES
 
-    Parameters
-    ----------
-    probe
-        A digest to use instead of simulating the probe.
-    """
-    if name in results.plan.studies:
-        study = results.study(name)
-        return current_key(describe_study(study), study.runs, study.seed or 0, probe)
-    words = shell_split(results.at_default().command(name))[1:]
-    if words[0] == "sweep":
-        scenarios = describe_study(load_study(study_file(words[1].removeprefix("paper/"))))
-    elif words[0] == "compare":
+
+def step_key(results: PaperResults, name: str, probes: bool = True) -> Key:
+    """Return the key that a step's results would have if they were simulated now. `probes` is as in `current_key`."""
+    kind, study = step_kind(results, name), _study_of(results, name)
+    if study and name in results.plan.studies:
+        return current_key(kind, describe_study(study), study.runs, study.seed or 0, probes)
+    subcommand = _arguments(results, name)[0]
+    if study and subcommand == "design":
+        scenarios = [describe_study(study_of_options(study)), USUAL_LIMITS, USUAL_DRAWS, assumption_ranges()]
+    elif study:
+        scenarios = describe_study(study)
+    elif subcommand == "compare":
         scenarios = [describe(resolve()), assumption_ranges()]
-    elif words[0] == "design":
-        options = study_of_options(load_study(study_file(words[1])))
-        scenarios = [describe_study(options), USUAL_LIMITS, USUAL_DRAWS, assumption_ranges()]
     else:
         scenarios = SCENARIOS[name]()
     command = results.plan.other_results[name].command
-    return current_key([command, scenarios], results.runs_of(name), DEFAULT_SEED, probe)
+    return current_key(kind, [command, scenarios], results.runs_of(name), DEFAULT_SEED, probes)
+
+
+def _study_of(results: PaperResults, name: str) -> Study | None:
+    if name in results.plan.studies:
+        return results.study(name)
+    subcommand, first, *_ = _arguments(results, name)
+    return load_study(study_file(first.removeprefix("paper/"))) if subcommand in ("sweep", "design") else None
+
+
+def _arguments(results: PaperResults, name: str) -> list[str]:
+    return shell_split(results.at_default().command(name))[1:]
 
 
 def cited_digest(results: PaperResults, name: str) -> str:

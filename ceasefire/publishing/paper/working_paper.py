@@ -38,6 +38,7 @@ from ceasefire.publishing.paper.model_inputs import SOURCED, coalition, framewor
 from ceasefire.publishing.paper.paper_numbers import paper_numbers
 from ceasefire.publishing.paper.plan import OTHERS, SOURCES, PaperResults, with_wording_of
 from ceasefire.publishing.paper.selections import pairs_of, runs_of
+from ceasefire.publishing.paper.step_keys import step_kind
 from ceasefire.publishing.paper.treaty_figures import charts_of
 from environment.engine.sources import ROOT
 from environment.errors import BadInput, nearest
@@ -270,7 +271,8 @@ def refuse_other_model(results: PaperResults, name: str, design: Design | None =
     then = [group["digest"] for group in provenance["scenarios"]]
     now = [group.recipe.digest for group in design.groups] if design else then
     differing = abs(len(then) - len(now)) + sum(one != other for one, other in zip(then, now, strict=False))
-    if differing or origin_of(provenance).model_version != SEMANTICS:
+    oldest = step_kind(results, name).versions().model
+    if differing or origin_of(provenance).model_version not in range(oldest, SEMANTICS + 1):
         received = "runs from another model version"
         if differing:
             received = f"{differing} of {len(now)} scenarios that were simulated with other values"

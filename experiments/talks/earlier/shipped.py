@@ -22,6 +22,7 @@ from numpy.typing import NDArray
 
 from environment.frameworks.names import PLAN
 from environment.support.user_files import replacing
+from experiments.designs.kinds import TALKS
 from experiments.running.progress import bar
 from experiments.running.workers import processors
 from experiments.settings.scenario import listed_frameworks
@@ -117,7 +118,7 @@ def renew(workers: int | None = None) -> None:
 def _key() -> Key:
     """Return the file's current key. It names no scenario, because each summary has the hash of its own."""
     values = resolve_talks().values
-    return current_key(None, int(values["worth.runs"]), int(values["worth.seed"]))
+    return current_key(TALKS, None, int(values["worth.runs"]), int(values["worth.seed"]))
 
 
 def _coverage(stored_keys: Iterable[int]) -> str:
@@ -196,13 +197,13 @@ def _read(path: Path | None = None) -> _File:
 
 @cache
 def _why_unusable() -> str:
-    announce_probe()
+    announce_probe(recorded().probe)
     return _key().why_outdated(_read().key, ignored=NOT_IN_KEY)
 
 
 @cache
 def _is_model_unchanged() -> bool:
-    announce_probe()
+    announce_probe(recorded().probe)
     return probe_digest() == recorded().probe
 
 

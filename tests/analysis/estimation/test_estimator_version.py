@@ -1,4 +1,4 @@
-"""The same runs give the same estimates for as long as `ESTIMATOR` stays the same.
+"""The same runs give the same estimates for as long as the version of their estimators stays the same.
 
 Each kind of estimator is applied to fixed, invented runs. The digest of its estimates is a weighted sum that is
 compared within a tolerance. Nothing is rounded, so a machine's last digits cannot tip it over a boundary.
@@ -28,7 +28,7 @@ from analysis.sensitivity.morris import elementary, screening
 from analysis.sensitivity.outputs import relative
 from analysis.storage.replays import Replays
 from analysis.talks.agreement import talks_table
-from experiments.versioning.identity import ESTIMATOR
+from experiments.versioning import identity
 from tests.support.fixed_runs import (
     RELIABILITIES,
     arm_runs,
@@ -40,7 +40,7 @@ from tests.support.fixed_runs import (
     uniform,
 )
 
-DIGESTS = {
+CEASEFIRE_DIGESTS = {
     5: {
         "levels": -5727.457032007,
         "differences": -4016.204472132,
@@ -49,13 +49,13 @@ DIGESTS = {
         "posterior_intervals": -291.084813552,
         "effects_and_thresholds": 7.861921151,
         "events": -1351.609577576,
-        "talks": -3468.120592772,
         "sampled_assumptions": -124.114633686,
         "sensitivity_indices": 155.614851185,
         "validation": -1188.379597892,
     },
 }
-"""By `ESTIMATOR`. A changed estimator needs a new version; edit an entry only if this test's own inputs change."""
+TALKS_DIGESTS = {5: {"talks": -3468.120592772}}
+"""By version. A changed estimator needs a new version; edit an entry only if this test's own inputs change."""
 TOLERANCE = 1e-7
 GOLDEN_RATIO = (1 + 5**0.5) / 2
 
@@ -284,9 +284,13 @@ def digest(numbers):
 @pytest.mark.parametrize("kind", KINDS)
 def test_the_same_runs_give_the_same_estimates_under_one_estimator_version(kind):
     found = digest(numbers_of(kind()))
-    recorded = DIGESTS.get(ESTIMATOR, {}).get(kind.__name__, np.nan)
+    name, digests = (
+        ("TALKS_ESTIMATOR", TALKS_DIGESTS) if kind is talks else ("CEASEFIRE_ESTIMATOR", CEASEFIRE_DIGESTS)
+    )
+    version = getattr(identity, name)
+    recorded = digests.get(version, {}).get(kind.__name__, np.nan)
     assert found == pytest.approx(recorded, rel=0, abs=TOLERANCE), (
-        f"Version {ESTIMATOR} of the estimators has no such digest. If the change is intended, raise ESTIMATOR in "
+        f"Version {version} of the estimators has no such digest. If the change is intended, raise {name} in "
         f'experiments/versioning/identity.py, and record under the new version: "{kind.__name__}": {found:.9f}'
     )
 

@@ -11,7 +11,7 @@ from analysis.evidence.comparison import compare_events
 from analysis.evidence.prediction import AFTER_WIND_DOWN, FIRST_WEEKS, REGISTERED, baseline_of, stored
 from benchmarks import donbas
 from benchmarks.events import HEADING, PAGE, published
-from experiments.versioning.identity import SEMANTICS
+from experiments.versioning.identity import CEASEFIRE_SEMANTICS
 from tests.support.command_line import ceasefire
 
 RECORD = json.loads(donbas.FILE.read_text("utf-8"))
@@ -21,7 +21,9 @@ MODEL, DAILY = RECORD["model"], RECORD["daily"]
 def test_the_page_is_written_from_figures_of_the_current_model():
     page = PAGE.read_text("utf-8")
     assert published(page, HEADING, donbas.section(RECORD)) == page
-    assert RECORD["semantics"] == SEMANTICS, "run `python -m benchmarks.events --export FILE --write`"
+    assert RECORD["semantics"] == CEASEFIRE_SEMANTICS, (
+        "run `python -m benchmarks.events --export FILE --write`"
+    )
 
 
 def test_the_page_gives_one_verdict_for_each_truce():

@@ -9,6 +9,7 @@ from dataclasses import replace
 import pytest
 
 from experiments import compiled
+from experiments.designs.kinds import CEASEFIRES, TALKS
 from experiments.designs.study import load_study, override
 from experiments.settings.scenario import resolve
 from experiments.talks.setting import resolve_talks
@@ -151,10 +152,54 @@ def test_a_study_is_described_without_its_wording():
     ],
 )  # fmt: skip
 def test_each_part_of_the_key_gives_its_reason(part, reason):
-    key = current_key(["anything"], 400, probe="abc")
+    key = current_key(CEASEFIRES, ["anything"], 400, probes=False)
     stored = json.loads(json.dumps(key._asdict()))
     assert key.why_outdated(stored) == "" and key.why_outdated(None) == "it has no key"
     assert reason in key.why_outdated(stored | {part: 0})
+
+
+def keys_by_kind():
+    return [current_key(kind, ["anything"], 400) for kind in (CEASEFIRES, TALKS)]
+
+
+@pytest.fixture
+def unprobed(outcomes, tmp_path, monkeypatch):
+    """Make every key read the probe's outcomes afresh, and return a copy of them that a test may edit."""
+    edited = [*outcomes]
+    monkeypatch.setattr(probe, "is_probed", lambda _: False)
+    monkeypatch.setattr(probe, "probe_outcomes", lambda: edited)
+    monkeypatch.setattr(probe, "ceasefire_outcomes", lambda: [x for x in edited if "agreed" not in x])
+    for name in ("probe_digest", "ceasefire_probe_digest"):
+        monkeypatch.setattr(probe, name, getattr(probe, name).__wrapped__)
+    return edited
+
+
+@pytest.mark.parametrize(
+    ("change", "outdates"),
+    [
+        ("SEMANTICS", [False, True]),
+        ("TALKS_ESTIMATOR", [False, True]),
+        ("a negotiation", [False, True]),
+        ("CEASEFIRE_ESTIMATOR", [True, False]),
+        ("a cease-fire", [True, True]),
+    ],
+)
+def test_a_change_outdates_only_the_kinds_of_study_that_it_affects(change, outdates, unprobed, monkeypatch):
+    before = keys_by_kind()
+    if hasattr(identity, change):
+        monkeypatch.setattr(identity, change, getattr(identity, change) + 1)
+    else:
+        unprobed[0 if change == "a cease-fire" else -1] = {"violence": [0.5], "agreed": [1.0]}
+    assert [old != new for old, new in zip(before, keys_by_kind(), strict=True)] == outdates
+
+
+@pytest.mark.slow
+def test_the_cease_fires_are_those_of_the_version_that_last_changed_them(outcomes):
+    version = identity.CEASEFIRE_SEMANTICS
+    now = [each for each in outcomes if "agreed" not in each]
+    digests = {probe.outcomes_digest(each, version) for each in (now, probe.ceasefire_outcomes(version))}
+    assert digests == {model_record.recorded(version).ceasefires}, "raise CEASEFIRE_SEMANTICS"
+    assert departures(resolve()) == {}, "raise CEASEFIRE_SEMANTICS"
 
 
 @pytest.mark.long
