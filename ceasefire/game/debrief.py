@@ -17,7 +17,7 @@ from analysis.formats.notebook import notebook_html
 from analysis.one_run.account import cause_of_ending
 from ceasefire.game import orders, wording
 from ceasefire.game.hidden import FIXED, REDRAWN, Futures, RecordedChoice
-from ceasefire.game.news import course_of, delegated
+from ceasefire.game.news import course_of, delegated, left_to_model
 from ceasefire.game.seated_run import SeatedRun
 from ceasefire.game.seats import SIDES, Question
 from ceasefire.game.setup import Setup
@@ -50,7 +50,7 @@ class Debrief:
     played, built_in : dict
         Main outcomes, the ending in words (``text``) and its ``cause``, for the players' cease-fire and for the
         built-in agents' on the same random numbers. ``played["delegated"]`` says for each seat what was done under its
-        standing order.
+        standing order, and which violations the model ordered for it.
     decisions : list of dict
         For each decision: ``number``, ``seat``, ``kind``, ``hours``, ``text``, the option ``chosen``, whether it was
         ``delegated``, the ``built_in`` agent's choice, ``later`` (sentences on how later decisions were taken, if not
@@ -210,13 +210,18 @@ def debrief(course: Course, numbers: Sequence[int], runs: int) -> Debrief:
 
 
 def under_orders(course: Course) -> dict[str, str]:
-    """Return sentences on what was done under each seat's standing orders in a whole game."""
+    """Return sentences on what was done in each seat's name in a whole game: by the model, and by standing orders."""
     run, setup, asked, _ = course
     start, found = asked[0].place if setup.crisis and asked else 0, {}
-    for seat in setup.seats if setup.standing_orders else ():
+    for seat in setup.seats:
         whose = f" for {wording.seat_name(seat)}" if len(setup.seats) > 1 else ""
-        opening = f"Under your standing orders{whose}"
-        found[seat] = delegated(run.rows, start, run.scenario.world, seat, asked, opening)
+        by_model = left_to_model(run.rows, seat, asked, f"In the decisions{whose} that you left to the model")
+        sentences = [by_model] if by_model else []
+        if setup.standing_orders:
+            opening = f"Under your standing orders{whose}"
+            sentences.append(delegated(run.rows, start, run.scenario.world, seat, asked, opening))
+        if sentences:
+            found[seat] = " ".join(sentences)
     return found
 
 

@@ -53,7 +53,7 @@ class Draft(NamedTuple):
     @property
     def terms(self) -> dict[str, str]:
         """The option of each of the `DRAFT_ISSUES`."""
-        return self.treaty._asdict() | {"guarantee": self.guarantee}
+        return self.treaty.terms | {"guarantee": self.guarantee}
 
     @property
     def words(self) -> str:
@@ -69,7 +69,7 @@ class Draft(NamedTuple):
         """Return the draft with another option on one issue."""
         if issue == "guarantee":
             return Draft(self.treaty, option)
-        return Draft(self.treaty._replace(**{issue: option}), self.guarantee)
+        return Draft(self.treaty.with_term(issue, option), self.guarantee)
 
 
 DRAFTS = tuple(Draft(treaty, guarantee) for treaty in TREATIES for guarantee in GUARANTEES)

@@ -220,7 +220,7 @@ def delegated(
     """
     new, chosen = rows[start:], {_address(question) for question in asked if question.seat == seat}
     if seat in SIDES:
-        return _delegated_violations(new[new["actor"] == SIDES[seat]], chosen, opening)
+        return _violations([row for row in _steps(new, seat) if _step_address(row) not in chosen], opening)
     is_own = (new["event"] == Event.OPTION_CHOSEN) & np.isin(new["actor"] - FIRST_STATE, members(seat))
     own = new[is_own & (new["z"] != Reason.WEAK_EVIDENCE)]
     states: dict[Row, list[str | None]] = defaultdict(list)  # by the time, place and tier of a call
@@ -246,16 +246,35 @@ def delegated(
     return f"{opening}, {number} answered for you: {listed(parts)}{by_some}."
 
 
-def _delegated_violations(rows: NDArray[Any], chosen: set[tuple[int, int, int]], opening: str) -> str:
-    steps = rows[np.isin(rows["event"], [Event.VIOLATION_BEGINS, Event.VIOLATION_ESCALATES])]
-    others = [row for row in map(Row._make, steps.tolist()) if (row.time, row.sector, -1) not in chosen]
-    begun = [row for row in others if row.event == Event.VIOLATION_BEGINS]
+def left_to_model(rows: NDArray[Any], seat: str, asked: Sequence[Question], opening: str) -> str:
+    """Return sentences on the violations that followed from those of a side's decisions that the model took.
+
+    `opening` begins the first sentence. The result is empty if there were none.
+    """
+    left = {_address(question) for question in asked if question.seat == seat and question.delegated}
+    steps = [row for row in _steps(rows, seat) if _step_address(row) in left] if seat in SIDES else []
+    return _violations(steps, opening) if steps else ""
+
+
+def _steps(rows: NDArray[Any], seat: str) -> list[Row]:
+    """Return the rows in which a side begins or escalates a violation."""
+    is_step = np.isin(rows["event"], [Event.VIOLATION_BEGINS, Event.VIOLATION_ESCALATES])
+    return [*map(Row._make, rows[is_step & (rows["actor"] == SIDES[seat])].tolist())]
+
+
+def _step_address(row: Row) -> tuple[int, int, int]:
+    return row.time, row.sector, -1
+
+
+def _violations(steps: Sequence[Row], opening: str) -> str:
+    begun = [row for row in steps if row.event == Event.VIOLATION_BEGINS]
     levels = Counter(row.level for row in begun if row.x != UNAUTHORISED)
     deeds = [f"began {LEVELS[level]} {_times(count)}" for level, count in sorted(levels.items())]
     deeds[1:] = [deed.removeprefix("began ") for deed in deeds[1:]]
     text = f"{opening}, your forces {listed(deeds) if deeds else 'began no violation'}."
-    if escalated := len(others) - len(begun):
-        text += f" They escalated {_times(escalated)}."
+    if escalated := Counter(row.level for row in steps if row.event == Event.VIOLATION_ESCALATES):
+        reached = [f"to {LEVELS[level]} {_times(count)}" for level, count in sorted(escalated.items())]
+        text += f" They escalated {listed(reached)}."
     if unordered := len(begun) - levels.total():
         text += f" Your units opened fire without orders {_times(unordered)}."
     return text

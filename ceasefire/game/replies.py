@@ -8,16 +8,24 @@ from dataclasses import dataclass, replace
 from agents.talks.preferences import Floats
 from agents.talks.verdicts import Verdict, verdict
 from ceasefire.game.decision import wrapped
-from ceasefire.game.guarantees import DRAFT_ISSUES, PLACES, Draft, europe_verdict, side_verdict, wanted_change
-from ceasefire.game.treaties import RESPONSES, TREATIES, Treaty, treaty_space
+from ceasefire.game.guarantees import DRAFT_ISSUES, PLACES, Draft, europe_verdict, side_verdict
+from ceasefire.game.treaties import TREATIES, Treaty, treaty_space
 from environment.support.formatting import listed
-from environment.talks.packages import PRINCIPALS
+from environment.talks.packages import PRINCIPALS, RUSSIA
 
 EUROPE_REASONS = {
     None: "It is willing to do what this draft asks of it.",
     "deployment": "The troops would be its own, and it prefers the same draft without them.",
     "guarantee": "It would share the risk of direct war, and prefers to promise support instead of force.",
 }
+WISHES = {
+    "line": ("Ukraine to give up less land", "Ukraine to give up more land"),
+    "deployment": ("a greater role for them", "a smaller role for them"),
+    "army": ("a larger army", "a smaller army"),
+    "sanctions": ("less relief", "more relief"),
+    "guarantee": ("a stronger one", "a weaker one"),
+}
+"""What a side wants if it objects to an issue: a step towards the issue's first option, or towards its last."""
 STAKES_MOVED = (
     "It would have accepted this draft in the last round, but the war has changed the stakes since."
 )
@@ -38,6 +46,9 @@ class Reply:
         The draft's guarantee, if it has one.
     europe : Verdict or None
         Europe's verdict on a draft with a guarantee. It may object to ``"deployment"`` or ``"guarantee"``.
+    directions : tuple of int
+        For each side, the way in which it wants the issue of its objection to move: -1 towards the issue's first
+        option, 1 towards its last, and 0 without an objection.
     want_stronger : tuple of str
         The sides that object to the guarantee because they want a stronger one, and not a weaker one.
     changed_mind : tuple of str
@@ -48,13 +59,19 @@ class Reply:
     verdicts: tuple[Verdict, ...]
     guarantee: str | None = None
     europe: Verdict | None = None
-    want_stronger: tuple[str, ...] = ()
+    directions: tuple[int, ...] = (0, 0)
     changed_mind: tuple[str, ...] = ()
 
     @property
     def draft(self) -> Draft | Treaty:
         """The treaty with its guarantee, or the treaty alone if none was proposed."""
         return Draft(self.treaty, self.guarantee) if self.guarantee else self.treaty
+
+    @property
+    def want_stronger(self) -> tuple[str, ...]:
+        """The sides that object to the guarantee because they want a stronger one."""
+        wishes = zip(self.verdicts, self.directions, strict=True)
+        return tuple(said.side for said, step in wishes if said.objection == "guarantee" and step < 0)
 
     @property
     def all_verdicts(self) -> tuple[Verdict, ...]:
@@ -78,19 +95,40 @@ class Reply:
 def reply_to(treaty: Treaty, gains: Floats) -> Reply:
     """Return the replies to a draft, given the parties' gains from the `TREATIES` with shape (81, parties)."""
     place = TREATIES.index(treaty)
-    return Reply(treaty, tuple(verdict(treaty_space(), gains[:, side], place, side) for side in PRINCIPALS))
+    verdicts = tuple(verdict(treaty_space(), gains[:, side], place, side) for side in PRINCIPALS)
+    directions = tuple(_direction(treaty, gains, side, verdicts[side]) for side in PRINCIPALS)
+    return Reply(treaty, verdicts, directions=directions)
 
 
 def reply_with_guarantee(draft: Draft, gains: Floats) -> Reply:
     """Return the replies to a draft, given the parties' gains from the `DRAFTS` with shape (243, parties)."""
     verdicts = tuple(side_verdict(draft, gains, side) for side in PRINCIPALS)
-    stronger = RESPONSES[RESPONSES.index(draft.guarantee) + 1 :]
-    want_stronger = tuple(
-        said.side
-        for side, said in zip(PRINCIPALS, verdicts, strict=True)
-        if said.objection == "guarantee" and wanted_change(draft, gains, side).option in stronger
-    )
-    return Reply(draft.treaty, verdicts, draft.guarantee, europe_verdict(draft, gains), want_stronger)
+    directions = tuple(_direction(draft, gains, side, verdicts[side]) for side in PRINCIPALS)
+    return Reply(draft.treaty, verdicts, draft.guarantee, europe_verdict(draft, gains), directions)
+
+
+def _place(draft: Draft | Treaty) -> int:
+    return PLACES[draft] if isinstance(draft, Draft) else TREATIES.index(draft)
+
+
+def _direction(draft: Draft | Treaty, gains: Floats, side: int, said: Verdict) -> int:
+    """Return a side's entry in `Reply.directions`.
+
+    It points to the nearest option that would win the signature, or else to the one that helps most. If another red
+    line leaves all options refused, it points to the side's own end of the issue.
+    """
+    if said.objection is None:
+        return 0
+    issue, names = said.objection, [term.name for term in DRAFT_ISSUES[said.objection].options]
+    own = names.index(draft.terms[issue])
+    others = {
+        k: gains[_place(draft.with_term(issue, name)), side] for k, name in enumerate(names) if k != own
+    }
+    enough = [k for k, gain in others.items() if gain >= 0.0]
+    own_end = 1 if side == RUSSIA else -1
+    best = max(others, key=lambda k: (others[k], own_end * k))
+    wanted = min(enough, key=lambda k: (abs(k - own), others[k]), default=best)
+    return 1 if wanted > own else -1
 
 
 def reply_in_round[D: Draft | Treaty](
@@ -100,8 +138,7 @@ def reply_in_round[D: Draft | Treaty](
     reply = reply_at(draft, rounds[index][1])
     if index == 0:
         return reply
-    place = PLACES[draft] if isinstance(draft, Draft) else TREATIES.index(draft)
-    earlier_gains = rounds[index - 1][1][place]
+    earlier_gains = rounds[index - 1][1][_place(draft)]
     changed_mind = tuple(
         said.side
         for side, said in zip(PRINCIPALS, reply.verdicts, strict=True)
@@ -128,9 +165,9 @@ def verdict_words(reply: Reply, said: Verdict) -> tuple[str, str]:
         reason = "No single change would be enough."
     if said.side in reply.changed_mind:
         reason = f"{STAKES_MOVED} {reason}"
+    wish = f"It wants {WISHES[said.objection][reply.directions[reply.verdicts.index(said)] > 0]}."
     if said.objection == "guarantee":
-        wanted = "stronger" if said.side in reply.want_stronger else "weaker"
-        return f"{said.side} objects to the guarantee", f"It wants a {wanted} one. {reason}"
+        return f"{said.side} objects to the guarantee", f"{wish} {reason}"
     if said.objection in said.red_lines:
-        reason = f"This crosses its red line. {reason}"
-    return f"{said.side} objects to the term on {DRAFT_ISSUES[said.objection].topic}", reason
+        wish = f"This crosses its red line. {wish}"
+    return f"{said.side} objects to the term on {DRAFT_ISSUES[said.objection].topic}", f"{wish} {reason}"

@@ -419,7 +419,7 @@ class TalksGame:
 def _recorded(reply: Reply) -> dict[str, Any]:
     """Return the part of a round's record that a replay must reproduce. The wording of the replies may differ."""
     return {
-        "draft": reply.draft.terms if isinstance(reply.draft, Draft) else reply.treaty._asdict(),
+        "draft": reply.draft.terms,
         "objections": {each.side: each.objection for each in reply.all_verdicts},
     }
 

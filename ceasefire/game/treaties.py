@@ -115,6 +115,15 @@ class Treaty(NamedTuple):
         return code_of({"guarantee": "multi-tier", "term": "15", **self._asdict()})
 
     @property
+    def terms(self) -> dict[str, str]:
+        """The option of each of the `ISSUES`."""
+        return self._asdict()
+
+    def with_term(self, issue: str, option: str) -> Treaty:
+        """Return the treaty with another option on one issue."""
+        return self._replace(**{issue: option})
+
+    @property
     def words(self) -> str:
         """The four terms in a few words each."""
         chosen = zip(ISSUES.values(), self, strict=True)

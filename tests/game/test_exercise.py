@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import random
+import re
 from statistics import fmean
 
 import pytest
@@ -15,6 +16,7 @@ from ceasefire.game import crises
 from ceasefire.game.exercise import lessons, precomputed, seeds
 from ceasefire.game.exercise.comparisons import LASTS, replayed_orders
 from ceasefire.game.exercise.facts import Facts, Figure, Play, draft_digits
+from ceasefire.game.exercise.figures import with_rounds
 from ceasefire.game.exercise.parts import Exercise
 from ceasefire.game.exercise.story import order_caveat
 from ceasefire.game.guarantees import DRAFT_ISSUES, DRAFTS, Draft
@@ -407,9 +409,10 @@ def test_the_numbers_select_the_lessons(by_promise, by_conduct, bluff, more, gua
     first, second = lessons.conduct_lessons(facts, draft, Play(1, 1, draft.regime, ("force", "decline")))
     assert first.title.endswith(bluff) and "you stayed out" in first.text
     assert second.title.endswith(more) and "you used force" in second.text
-    assert lessons.guarantee_lesson(facts, draft, [draft]).title.endswith(guarantee)
-    treaty = lessons.treaty_lesson(facts, draft, [draft, draft.with_term("guarantee", "force")])
+    assert lessons.guarantee_lesson(facts, draft, {draft: [1]}).title.endswith(guarantee)
+    treaty = lessons.treaty_lesson(facts, draft, {draft: [1], draft.with_term("guarantee", "force"): [2, 3]})
     assert treaty.title.startswith("A more durable") == (by_promise + by_conduct > 0)
+    assert "force (only in rounds 2 and 3)." in treaty.text or by_promise + by_conduct <= 0
 
 
 @pytest.mark.slow
@@ -427,10 +430,12 @@ def test_the_treaty_lesson_names_the_safest_treaty_that_lasts_about_as_often():
             similar = [
                 x for x in signable if x != own and level(x, "survival") >= level(own, "survival") - 0.03
             ]
-            named = [x for x in signable if f": {x.words}." in text]
+            named = [x for x in signable if f": {with_rounds(x.words, signable[x])}." in text]
             assert set(named) <= set(similar)
             if "the safest was" in text:
-                safest = next(x for x in named if f"the safest was: {x.words}." in text)
+                safest = next(
+                    x for x in named if f"the safest was: {with_rounds(x.words, signable[x])}." in text
+                )
                 assert level(safest, "war_risk") < level(own, "war_risk")
             least_risk = min((level(x, "war_risk") for x in similar), default=1.0)
             if level(own, "war_risk") - least_risk >= 0.01:
@@ -448,3 +453,19 @@ def test_a_debrief_does_not_depend_on_those_that_came_before_it():
     chosen = paths[:: len(paths) // 100]
     in_a_row = [exercise.part(path) for path in chosen]
     assert in_a_row == [Exercise(known).part(path) for path in chosen]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("version", ["", "2/"])
+def test_the_draft_that_failed_talks_recommend_is_accepted_in_the_rounds_that_they_name(version):
+    exercise = Exercise(precomputed.stored_facts())
+    drafts = DRAFTS if version else TREATIES
+    for seed in precomputed.stakes():
+        talks = exercise.part(f"{version}talks/flexible/{seed}")
+        if not talks["zone"]["drafts"]:
+            continue
+        [text] = talks["no_deal"]["text"]
+        [draft] = (each for each in drafts if re.search(rf": {each.words}( \(.*)?\.$", text))
+        named = re.findall(r"\d", text.partition("(only in")[2]) or "1234"
+        replies = [each["replies"][draft_digits(draft)] for each in talks["rounds"]]
+        assert [*named] == [str(k) for k, reply in enumerate(replies, 1) if reply["agreed"]]

@@ -18,9 +18,9 @@ from ceasefire.game.guarantees import (
     simulated_values,
     wanted_change,
 )
-from ceasefire.game.replies import STAKES_MOVED, reply_in_round, reply_with_guarantee
-from ceasefire.game.talks_game import guarantee_rounds
-from ceasefire.game.treaties import RESPONSES, Treaty
+from ceasefire.game.replies import STAKES_MOVED, WISHES, reply_in_round, reply_to, reply_with_guarantee
+from ceasefire.game.talks_game import guarantee_rounds, rounds_of
+from ceasefire.game.treaties import RESPONSES, TREATIES, Treaty
 from environment.talks.packages import EUROPE, RUSSIA, UKRAINE
 from experiments.versioning.identity import SEMANTICS
 
@@ -63,6 +63,25 @@ def test_an_objection_is_close_exactly_if_a_change_on_that_issue_wins_the_signat
                 assert ("stronger" if is_stronger else "weaker") in reply.words[side]
                 directions.add(is_stronger)
     assert directions == {True, False}
+
+
+@pytest.mark.parametrize("firm", [False, True])
+@pytest.mark.parametrize("drafts", [DRAFTS, TREATIES], ids=["with a guarantee", "without"])
+def test_an_objection_points_to_an_option_that_wins_the_signature_or_helps_most(drafts, firm):
+    rounds, reply_at = (guarantee_rounds, reply_with_guarantee) if drafts is DRAFTS else (rounds_of, reply_to)
+    gains = rounds(7, firm, SEMANTICS)[0][1]
+    for draft in drafts[::2]:
+        reply = reply_at(draft, gains)
+        for side, (said, step) in enumerate(zip(reply.verdicts, reply.directions, strict=True)):
+            assert said.accepts == (step == 0)
+            if said.accepts:
+                continue
+            names = [term.name for term in DRAFT_ISSUES[said.objection].options]
+            own = names.index(draft.terms[said.objection])
+            gain = [gains[drafts.index(draft.with_term(said.objection, name)), side] for name in names]
+            that_way = max(each for k, each in enumerate(gain) if (k - own) * step > 0)
+            assert that_way >= 0 if said.close else that_way == max(np.delete(gain, own))
+            assert f"It wants {WISHES[said.objection][step > 0]}." in reply.words[side]
 
 
 @pytest.mark.parametrize(

@@ -93,6 +93,19 @@ def test_a_side_that_always_complies_orders_no_violation(seat):
     assert count == 0 and "your forces began no violation." in told
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("order", ["comply", False])
+def test_the_debrief_says_that_the_model_ordered_the_attacks_that_it_chose(order):
+    tempting = {"ladder.expanded_attack.gain": 6.0, "opportunities.russia_per_day": 0.05}
+    game = Game("russia", days=60, standing_orders=order, settings=tempting)
+    while game.decision:
+        game.delegate()
+    attacks = [each for each in own(game, "violation_begins", "Russia") if each["level"] == 5]
+    by_model, _, by_orders = game.debrief(2, []).played["delegated"]["russia"].partition("Under your")
+    assert attacks and by_model.startswith("In the decisions that you left to the model, your forces began")
+    assert "major attack" in by_model and "major attack" not in by_orders
+
+
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("order", "options"),

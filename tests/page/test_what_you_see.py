@@ -267,6 +267,20 @@ def test_a_class_outlasts_a_reload_on_each_page_for_teachers(opener, served):
         )
 
 
+def test_a_class_outlasts_a_game_and_a_reload_and_has_its_own_answer_key(opener, served):
+    page = opener(f"{served.address}exercise.html#cards")
+    page.select_option("#tables", "4")
+    [even] = page.select_option("#even", index=2)
+    page.evaluate(f"location.hash = 'seed={SEED}&at=draft'")
+    reload(page)
+    page.evaluate("location.hash = 'key'")
+    page.wait_for_selector("#seed-keys section")
+    odd_tables, even_tables, homework = page.locator("#seed-keys section").all_inner_texts()
+    assert f"Seed {SEED}, flexible" in odd_tables and "Tables: 1 and 3." in odd_tables
+    assert f"Seed {even}, flexible" in even_tables and "Tables: 2 and 4." in even_tables
+    assert "firm Russia" in homework and fields(page)["tables"] == "4"
+
+
 def test_a_link_to_an_unknown_class_says_so_and_typed_fields_outlast_a_reload(opener, served):
     exercise = f"{served.address}exercise.html"
     page = opener(f"{exercise}#cards&tables=2&odd=0")

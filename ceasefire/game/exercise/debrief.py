@@ -16,12 +16,11 @@ from ceasefire.game.exercise.comparisons import (
     survival_of,
 )
 from ceasefire.game.exercise.facts import Facts, Figure, Play
-from ceasefire.game.exercise.figures import COST, LABELS, cell, runs_note
+from ceasefire.game.exercise.figures import COST, LABELS, cell, runs_note, with_rounds
 from ceasefire.game.exercise.lessons import DOES, Habit
 from ceasefire.game.exercise.story import PROMISES, order_caveat
 from ceasefire.game.guarantees import GUARANTEES, Draft, guarantee_words
 from ceasefire.game.replies import reply_with_guarantee
-from ceasefire.game.talks_game import ROUNDS
 from ceasefire.game.treaties import OPTIONS_ON_TABLE, RESPONSES
 from environment.support.formatting import counted, format_points, listed
 from environment.talks.sentences import assumed_effects
@@ -156,10 +155,6 @@ def _habits(facts: Facts, draft: Draft, own: tuple[Habit, ...]) -> content.Secti
     }
 
 
-def _rounds_words(rounds: list[int]) -> str:
-    return f"only in {'rounds' if len(rounds) > 1 else 'round'} {listed([*map(str, rounds)])}"
-
-
 def _guarantees(facts: Facts, draft: Draft, seed: int, firm: bool) -> content.Section:
     signable, regimes = facts.signable(seed, firm), {}
     _, gains = facts.rounds(seed, firm)[signable[draft][0] - 1]
@@ -168,10 +163,8 @@ def _guarantees(facts: Facts, draft: Draft, seed: int, firm: bool) -> content.Se
         if other not in signable:
             verdicts = reply_with_guarantee(other, gains).all_verdicts
             reply = f"refused by {listed([each.side for each in verdicts if not each.accepts])}"
-        elif len(signable[other]) < ROUNDS:
-            reply = f"accepted {_rounds_words(signable[other])}"
         else:
-            reply = "accepted"
+            reply = with_rounds("accepted", signable[other])
         regimes[f"{guarantee_words(guarantee)}: {reply}"] = other.regime
     return {
         "key": "guarantees",
@@ -191,9 +184,7 @@ def signable_drafts(facts: Facts, seed: int, firm: bool, own: Draft | None = Non
     for guarantee in GUARANTEES:
         shown += [draft for draft in ranked if draft.guarantee == guarantee][:MOST_PER_GUARANTEE]
     regimes = {
-        draft.words if len(rounds) == ROUNDS else f"{draft.words} ({_rounds_words(rounds)})": draft.regime
-        for draft, rounds in signable.items()
-        if draft in shown
+        with_rounds(draft.words, rounds): draft.regime for draft, rounds in signable.items() if draft in shown
     }
     span = " to ".join(dict.fromkeys(level_words(facts, each.regime) for each in (ranked[-1], ranked[0])))
     return {

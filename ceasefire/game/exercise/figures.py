@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from analysis.estimation.quantities import QUANTITIES
 from analysis.estimation.verdicts import SmallAmount
 from ceasefire.game.exercise import content
 from ceasefire.game.exercise.facts import CeasefireFacts, Figure
+from ceasefire.game.talks_game import ROUNDS
 from ceasefire.game.treaties import MEASURES, Regime
-from environment.support.formatting import fixed, format_percent, format_points, typeset
+from environment.support.formatting import fixed, format_percent, format_points, listed, typeset
 
 LABELS = {
     "survival": "Lasts three years",
@@ -37,6 +40,13 @@ def cell(measure: str, figure: Figure) -> content.Cell:
     if figure.value or figure.margin:
         text = f"{text} ±{margin}"
     return {"value": figure.value, "margin": figure.margin, "text": text}
+
+
+def with_rounds(words: str, rounds: Sequence[int]) -> str:
+    """Return words on a signable draft, followed by the rounds in which it is accepted, unless those are all."""
+    if len(rounds) == ROUNDS:
+        return words
+    return f"{words} (only in {'rounds' if len(rounds) > 1 else 'round'} {listed([*map(str, rounds)])})"
 
 
 def runs_note(facts: CeasefireFacts) -> str:

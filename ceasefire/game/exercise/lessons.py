@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Collection
+from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 
 from analysis.estimation.reported import Estimate
@@ -11,7 +11,7 @@ from analysis.estimation.verdicts import SMALL_RISK, SMALL_SHARE, Verdict, is_ch
 from analysis.wording import phrases
 from ceasefire.game.exercise.comparisons import change_words, is_rise, level_words, points_words, survival_of
 from ceasefire.game.exercise.facts import Facts, Play
-from ceasefire.game.exercise.figures import cell
+from ceasefire.game.exercise.figures import cell, with_rounds
 from ceasefire.game.exercise.story import PROMISES
 from ceasefire.game.guarantees import GUARANTEES, Draft
 from ceasefire.game.treaties import RESPONSES, Regime
@@ -108,7 +108,7 @@ def conduct_lessons(facts: Facts, draft: Draft, play: Play) -> list[Lesson]:
     return [Lesson(f"You kept your word, and the cease-fire {fate}", text)]
 
 
-def guarantee_lesson(facts: Facts, draft: Draft, signable: Collection[Draft]) -> Lesson:
+def guarantee_lesson(facts: Facts, draft: Draft, signable: Mapping[Draft, Sequence[int]]) -> Lesson:
     """Say which guarantee lasts longest under the player's terms, at what risk, and whether force was obtainable."""
     regimes = {name: Draft(draft.treaty, name).regime for name in GUARANTEES}
     best, second, _ = sorted(regimes, key=lambda name: -survival_of(facts, regimes[name]))
@@ -124,8 +124,9 @@ def guarantee_lesson(facts: Facts, draft: Draft, signable: Collection[Draft]) ->
     )
     if draft.guarantee == "force":
         reservation, remark = "at a risk of direct war", "Whether you can defend that risk is your judgement."
-    elif draft.with_term("guarantee", "force") in signable:
-        reservation, remark = "at a risk of direct war", "These terms could also have been signed with force."
+    elif rounds := signable.get(draft.with_term("guarantee", "force")):
+        reservation = "at a risk of direct war"
+        remark = f"These terms could also have been signed with {with_rounds('force', rounds)}."
     elif any(each.guarantee == "force" for each in signable):
         reservation, remark = "but needed other terms", "Only other terms could have been signed with force."
     else:
@@ -166,7 +167,7 @@ def _is_safer(facts: Facts, other: Draft, draft: Draft) -> bool:
     return is_rise(Estimate.around(own_risk.value - other_risk.value, margin), SMALL_RISK)
 
 
-def treaty_lesson(facts: Facts, draft: Draft, signable: Collection[Draft]) -> Lesson:
+def treaty_lesson(facts: Facts, draft: Draft, signable: Mapping[Draft, Sequence[int]]) -> Lesson:
     """Compare the player's treaty with any clearly more durable one, and with any clearly safer one."""
     if len(signable) == 1:
         return Lesson(
@@ -178,7 +179,8 @@ def treaty_lesson(facts: Facts, draft: Draft, signable: Collection[Draft]) -> Le
             f"{level_words(facts, other.regime, name)} (yours: {level_words(facts, draft.regime, name)})"
             for name in ("survival", "war_risk")
         )
-        return f"{other.words}. Its three-year survival is {survival}, and its risk of direct war is {risk}."
+        terms = with_rounds(other.words, signable[other])
+        return f"{terms}. Its three-year survival is {survival}, and its risk of direct war is {risk}."
 
     unsurpassed = "No treaty within reach was clearly more durable than yours"
     safest = safest_alternative(facts, draft, signable)

@@ -12,7 +12,7 @@ from analysis.wording.phrases import capital
 from ceasefire.game.crises import MOST_CRISES
 from ceasefire.game.exercise import content
 from ceasefire.game.exercise.facts import Facts, draft_digits, response_digits
-from ceasefire.game.exercise.figures import COST, LABELS, estimate_cells, runs_note
+from ceasefire.game.exercise.figures import COST, LABELS, estimate_cells, runs_note, with_rounds
 from ceasefire.game.guarantees import DRAFT_ISSUES, DRAFTS, Draft, guarantee_words
 from ceasefire.game.replies import Reply, reply_in_round, reply_with_guarantee, verdict_words
 from ceasefire.game.talks_game import ROUNDS, WEEKS_APART
@@ -167,9 +167,12 @@ def talks_over[D: Draft | Treaty](
                 },
             }
         )
-    always = [all(each["replies"][draft_digits(treaty)]["agreed"] for each in found) for treaty in signable]
+    accepted_in = {
+        draft.words: [k for k, each in enumerate(found, 1) if each["replies"][draft_digits(draft)]["agreed"]]
+        for draft in signable
+    }
     notes = []
-    if not all(always):
+    if any(len(numbers) < ROUNDS for numbers in accepted_in.values()):
         notes.append(
             "Some drafts were acceptable in certain rounds only, because the stakes change as the front moves."
         )
@@ -185,7 +188,7 @@ def talks_over[D: Draft | Treaty](
         "rounds": found,
         "zone": zone,
         "warning": "" if signable else "In these talks no deal exists: every draft will be refused.",
-        "no_deal": _no_deal(signable_if_firm, firm),
+        "no_deal": _no_deal(accepted_in, signable_if_firm, firm),
         "unsigned": UNSIGNED,
     }
 
@@ -215,12 +218,18 @@ def _side_reply(reply: Reply, verdict: Verdict) -> content.SideReply:
     }
 
 
-def _no_deal(signable_if_firm: Callable[[bool], Collection[Draft | Treaty]], firm: bool) -> content.Passage:
-    """Return the lesson of talks that end without a treaty."""
-    if signable := list(signable_if_firm(firm)):
-        text = (
-            f"Both sides would have preferred these terms to more war: {signable[len(signable) // 2].words}."
-        )
+def _no_deal(
+    accepted_in: Mapping[str, Sequence[int]],
+    signable_if_firm: Callable[[bool], Collection[Draft | Treaty]],
+    firm: bool,
+) -> content.Passage:
+    """Return the lesson of talks that end without a treaty, given the rounds of each signable draft by its words."""
+    if accepted_in:
+        most = max(map(len, accepted_in.values()))
+        steadiest = [
+            with_rounds(words, rounds) for words, rounds in accepted_in.items() if len(rounds) == most
+        ]
+        text = f"Both sides would have preferred these terms to more war: {steadiest[len(steadiest) // 2]}."
         return {"title": "A deal existed, but hidden stakes made it hard to find", "text": [text]}
     text = "With these stakes, at least one party refused every draft."
     if firm and (flexible := signable_if_firm(False)):

@@ -36,6 +36,7 @@ function fillFields(view, given) {
 function rememberFields(view) {
   if (!FIELDS[view]?.every((field) => field.validity.valid)) return;
   const values = FIELDS[view].filter((field) => field.value !== USUAL.get(field)).map(({ id, value }) => [id, value]);
+  if (TEACHING.includes(view)) optional(() => sessionStorage.setItem("class", new URLSearchParams(values)));
   const first = view === "results" && $("#links").value ? new URLSearchParams({ results: $("#links").value }) : view;
   if (values.length || location.hash) optional(() => history.replaceState(null, "", urlOf([first, String(new URLSearchParams(values))].filter(Boolean).join("&"))));
 }
@@ -116,4 +117,6 @@ addEventListener("click", (event) => {
 });
 addEventListener("beforeprint", () => { for (const each of all("#screen details")) each.open = true; });
 addEventListener("popstate", () => show(currentAddress()));
+// The address of a game is for students, and holds no class. The tab therefore keeps it while a teacher plays.
+if (!TEACHING.includes(viewOf(currentAddress()))) fillFields("cards", new URLSearchParams(optional(() => sessionStorage.getItem("class")) ?? ""));
 await show(currentAddress());

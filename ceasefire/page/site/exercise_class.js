@@ -3,7 +3,7 @@
 import { $, make } from "./dom.js";
 import { POINTS, box, comparison, gainsChart, list, note, scatter, stacked, text } from "./exercise_charts.js";
 import { LONGEST_TEXT, findLinks } from "./exercise_links.js";
-import { FIRM_SEED, MODEL, STAKES, VERSION, capital, ceasefireOf, isLocal, linkTo, load, part, read, tableNumber, termsOf } from "./exercise_play.js";
+import { FIRM_SEED, MODEL, VERSION, capital, ceasefireOf, isLocal, linkTo, load, part, read, tableNumber, termsOf } from "./exercise_play.js";
 
 const MOST_LINKS = 60;
 
@@ -14,8 +14,11 @@ function roleCard(card, { rules, heads, note: caveat }, play) {
     make("h3", {}, "How you rank the options"), stacked(heads, card.ranking), note(caveat), text(where, "caveat"));
 }
 
+/** Return the seed and the number of each table of the chosen class. */
+const classTables = () => Array.from({ length: $("#tables").value }, (_, k) => ({ seed: $(k % 2 ? "#even" : "#odd").value, table: String(k + 1) }));
+
 export async function showCards() {
-  const plays = Array.from({ length: $("#tables").value }, (_, k) => ({ seed: $(k % 2 ? "#even" : "#odd").value, table: String(k + 1) }));
+  const plays = classTables();
   const made = [];
   for (const play of plays) {
     const sheet = await part(`${VERSION}/cards/flexible/${play.seed}`);
@@ -26,14 +29,18 @@ export async function showCards() {
   $("#role-cards").replaceChildren(...made);
 }
 
+const numbers = (plays) => new Intl.ListFormat("en-GB").format(plays.map((play) => play.table));
+
 export async function showKey() {
-  const tables = [...$("#tables").options].map((option) => option.value);
+  const plays = classTables();
   const made = [];
-  for (const [seed, russia] of [...STAKES.map((each) => [each, "flexible"]), [FIRM_SEED, "firm"]]) {
+  for (const [seed, russia] of [...[...new Set(plays.map((play) => play.seed))].map((each) => [each, "flexible"]), [FIRM_SEED, "firm"]]) {
     const { text: consent, drafts, decisive } = await part(`${VERSION}/key/${russia}/${seed}`);
-    const picked = new Intl.ListFormat("en-GB").format(tables.filter((table) => decisive.includes(ceasefireOf({ table }))));
-    made.push(make("section", {}, make("h2", {}, `Seed ${seed}, ${russia} Russia: ${drafts.title}`), text(consent.join(" ")),
-      text(`On this seed, tables ${picked} get a cease-fire that was picked for a decisive order.`), comparison(drafts)));
+    const tables = plays.filter((play) => play.seed === seed && russia === "flexible");
+    const picked = tables.filter((play) => decisive.includes(ceasefireOf(play)));
+    const who = tables.length ? `Tables: ${numbers(tables)}. With a cease-fire that was picked for a decisive order: ${numbers(picked) || "none"}.` : "For the homework.";
+    made.push(make("section", {}, make("h2", {}, `Seed ${seed}, ${russia} Russia: ${drafts.title}`), text(who),
+      text(consent.join(" ")), comparison(drafts)));
     $("#key-method").textContent = `${drafts.note} The estimates are precomputed.`;
   }
   $("#seed-keys").replaceChildren(...made);
@@ -123,8 +130,8 @@ const letters = (count) => (count < 26 ? "" : letters(Math.floor(count / 26) - 1
 /** Return games in order, labelled with their table's number. A table's several games get 3a, 3b; those of no table A, B. */
 function labelled(games) {
   const numberOf = (game) => tableNumber(game.play.table);
-  const numbers = [...new Set(games.map(numberOf))].sort((a, b) => (a || Infinity) - (b || Infinity));
-  return numbers.flatMap((number) => games.filter((game) => numberOf(game) === number).map((game, k, same) => {
+  const ordered = [...new Set(games.map(numberOf))].sort((a, b) => (a || Infinity) - (b || Infinity));
+  return ordered.flatMap((number) => games.filter((game) => numberOf(game) === number).map((game, k, same) => {
     const suffix = same.length > 1 ? letters(k).toLowerCase() : "";
     return { ...game, label: number ? `${number}${suffix}` : letters(k) };
   }));

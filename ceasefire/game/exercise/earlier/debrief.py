@@ -50,7 +50,8 @@ def debrief(facts: Facts, play: Play, firm: bool) -> content.Debrief:
     """Return the debrief of a play that has reached its ending."""
     own = play.regime
     treaties = {
-        each.words: with_doctrine(each, own.doctrine) for each in facts.compared(play.seed, firm, own.treaty)
+        facts.words(each, play.seed, firm): with_doctrine(each, own.doctrine)
+        for each in facts.compared(play.seed, firm, own.treaty)
     }
     doctrines = {doctrine_label(each): Regime(own.treaty, each) for each in own.treaty.doctrines}
     sections = [
@@ -61,7 +62,7 @@ def debrief(facts: Facts, play: Play, firm: bool) -> content.Debrief:
     ]
     lessons = [
         *_broken_promise(facts, play),
-        *_better_treaty(facts, own, [*treaties.values()]),
+        *_better_treaty(facts, own, treaties),
         _price(facts, own),
         *_early_response(facts, own),
         *_surprise(facts, play),
@@ -202,13 +203,14 @@ def _broken_promise(facts: Facts, play: Play) -> Iterator[Lesson]:
     yield Lesson(1.0, title, text)
 
 
-def _better_treaty(facts: Facts, own: Regime, treaties: Sequence[Regime]) -> Iterator[Lesson]:
-    if (best := _extremes(facts, treaties)[1]) == own:
+def _better_treaty(facts: Facts, own: Regime, treaties: Mapping[str, Regime]) -> Iterator[Lesson]:
+    if (best := _extremes(facts, [*treaties.values()])[1]) == own:
         return
+    terms = next(words for words, regime in treaties.items() if regime == best)
     gain = facts.change(own, best)
     if is_rise(gain.corrected(len(treaties) - 1)) and gain.value >= NOTABLE:
         text = (
-            f"Both sides would also have accepted these terms: {best.treaty.words}. Three-year survival would have "
+            f"Both sides would also have accepted these terms: {terms}. Three-year survival would have "
             f"been {level_words(facts, best)} instead of {level_words(facts, own)}."
         )
         yield Lesson(2 * gain.value, "A more durable treaty was within reach", text)

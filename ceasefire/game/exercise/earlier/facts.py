@@ -7,6 +7,7 @@ import numpy as np
 from agents.talks.preferences import Floats
 from ceasefire.game import crises
 from ceasefire.game.exercise.facts import CeasefireFacts, Play
+from ceasefire.game.exercise.figures import with_rounds
 from ceasefire.game.talks_game import rounds_of
 from ceasefire.game.treaties import TREATIES, Doctrine, Regime, Treaty
 from environment.talks.packages import PRINCIPALS
@@ -40,6 +41,11 @@ class Facts(CeasefireFacts):
             TREATIES[place]
             for place in self._cached(f"signable {seed} {'firm' if firm else 'flexible'}", places)
         ]
+
+    def words(self, treaty: Treaty, seed: int, firm: bool) -> str:
+        """Return the terms of a signable treaty, with the rounds in which both sides accept it."""
+        gains = [each[TREATIES.index(treaty), PRINCIPALS] for _, each in self.rounds(seed, firm)]
+        return with_rounds(treaty.words, [k for k, both in enumerate(gains, 1) if both.min() >= 0.0])
 
     def compared(self, seed: int, firm: bool, own: Treaty) -> list[Treaty]:
         """Return the signable treaties or, if they are too many, the player's and others spread over the range."""
