@@ -96,12 +96,15 @@ def benchmark(names: Sequence[str] = tuple(ROUTES), rounds: int = 3) -> Figures:
     trials = []
     for number in range(rounds):
         trials.append({name: costs(ROUTES[name]) for name in (names[::-1] if number % 2 else names)})
+
+    def median(name: str, key: str) -> float:
+        return statistics.median(trial[name][key] for trial in trials)
+
     found: Figures = {name: {} for name in names}
     for name, figures in found.items():
         for key in trials[0][name]:
-            ratios = [trial[name][key] / trial[ROUTES[name].ours][key] for trial in trials]
-            figures[key] = statistics.median(trial[name][key] for trial in trials)
-            figures[f"ratio_{key}"] = statistics.median(ratios)
+            figures[key] = median(name, key)
+            figures[f"ratio_{key}"] = figures[key] / median(ROUTES[name].ours, key)
         print(f"{name:16}", ", ".join(f"{key} {value:.3g}" for key, value in figures.items()))
     return finish(found)
 
