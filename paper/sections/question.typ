@@ -18,7 +18,7 @@ Most of its inputs cannot be measured, so it cannot estimate the plan's effect. 
 
 Three results emerge if Russia signs in good faith. #strong(claim("helps-message"))
 #strong(claim("violence-message")) Slow partners prevent fewer, and where small incursions pay, part of what is deterred returns in that form.
-*Belief and conduct prevent different failures:* what Russia expects deters attacks and renunciations, whereas what the partners do prevents collapses and, over time, decides what Russia expects. #claim("belief-message") That holds in our favourable case, and rests on the assumption that Russia learns from refusals.
+*Belief and conduct prevent different failures:* what Russia expects deters attacks and renunciations, whereas what the partners do prevents collapses and, over time, decides what Russia expects. #claim("belief-message") That rests on the assumption that Russia learns from refusals.
 
 That a believed threat deters is an assumption of the model, not a discovery. So, largely, is the separation by which the timely response prevents collapses and expected help prevents renunciations. The rules leave open whether violence falls or only changes form, whether speed matters for survival or only for attacks, whether conduct adds anything to belief, and how long a promise outlives the refusals that expose it. Our answer to the last is exploratory.
 We draw three hypotheses that data on other cease-fires could refute (@sec-discussion).
