@@ -16,9 +16,6 @@
 
   *Unanswered lesser breaches reveal whether reputations carry over.* Our support is exploratory, and confined to the favourable case. If they do carry over, as #cite(<weisiger2015>, form: "prose") would expect, such breaches should foretell major attacks and renunciations, and a tier that partners will not honour should undermine the guarantee behind it.
   If each threat is judged separately, as #cite(<press2005>, form: "prose") would expect, they should foretell little.
-
-  For those who draft a guarantee, the two parts make different demands. The timely response must be fast and real. Help in an open war is assumed to count even if it is slow, but Russia must believe in it.
-  A reader who doubts, with #cite(<charap2025>, form: "prose"), that partners would fight should give more weight to the results without that help. Ukraine's own strength bears on the same decision as the guarantee, and does not depend on a promise.
 ]
 
 #include "limits.typ"

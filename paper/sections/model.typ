@@ -63,9 +63,9 @@ The value of war $w$ is a hidden trait, drawn uniformly in each run from an assu
 share $delta$ of that value, which is zero by default. A Ukrainian army smaller than today's raises the value, by a ratio contest with an assumed exponent. The deterrent $D_t$ sums over the partners' tiers: $b_(n t)$ is Russia's belief that tier $n$ would respond to an open war, and $K_n$ is the cost of that response, made up like $C$ from payoffs such as those in @tab-parameters. The precision $lambda$ is assumed.
 
 The peace may itself end in a later war, which the partners would answer too. Russia deducts a share $theta$ of that later response from the value of the peace:
-$ Omega_t = max(0, B_t - theta [h / (h + d) D_t + F_t]), quad F_t = h / (h + d) dot e^(-(h + d) tau) / (1 + (h + d) \/ gamma) dot (D^* - D_t). $ <eq-window>
-The benefit of peace $B_t$ is calibrated separately from the one that restrains violations. It starts at a calibrated share of its full value, and the gap halves every #p("payoff.peace_half_life_days"). Nothing estimates $theta$. At zero, Russia ignores a later war, and at one it takes that war for granted. We assume #p("payoff.later_war").
-$F_t$ is a _closing window_ @powell2006, the cost that Russia avoids by going to war before the protection is complete. Here $h$ is the rate at which Russia expects an unenforced peace to end, $d$ is its discount rate, $tau$ is the time until the guarantee is signed, $gamma$ is the rate at which the force builds up, and $D^*$ is the deterrent of the full force. Measures that need no forces, such as sanctions, apply in full from the signature, so that share of $D^*$ enters the window without the factor for the build-up. In @eq-window, no deterrent exceeds the value of the war, since Russia need not fight it. Russia foresees a late US signature, which opens a second window, but no other scheduled change.
+$ Omega_t = max(0, B_t - theta [h / (h + d) D_t + F_t]). $ <eq-window>
+The benefit of peace $B_t$ is calibrated. Russia expects an unenforced peace to end at the rate $h$, and $d$ is its discount rate. $F_t$ is a _closing window_ @powell2006, the cost that Russia avoids by going to war before the partners' force is complete.
+Nothing estimates $theta$. At zero, Russia ignores a later war, and at one it takes that war for granted. We assume #p("payoff.later_war").
 
 If Russia signs in _bad faith_, under pressure or to gain a pause @werner2005, then $Omega_t$ is zero. _Good faith_ means only that the peace has a value, which a new war may still exceed.
 
@@ -77,27 +77,25 @@ $ "logit" P_i = "logit" r & + "will"_i + "solidarity" + "backing" + "severity" +
   & - med "exposure"_i - "fatigue"_i - "doubt" - "fear". $ <eq-promise>
 States are more willing if other states respond (solidarity), if the United States backs them, if the breach is severe and, up to a limit, if there were earlier breaches (record). Exposure to Russia,
 fatigue, doubt about the perpetrator and fear of war make them less willing @snyder1984. Without prior agreement they respond less often, since refusing breaks no
-promise @tomz2023. Partners face similar politics, so in #ppct("cohesion.in_step") of requests they share one random draw. If a tier is automatic, a state's own
-circumstances can raise its probability of answering a breach, but not lower it. In an open war, every state decides for itself.
+promise @tomz2023. Partners face similar politics, so in #ppct("cohesion.in_step") of requests they share one random draw.
 
 A coalition state that responds sends combat forces with a probability of #ppct("response.fights") in the reference case, unless it is neutral or its public pledge rules out troops. For the United States the
 probability is #ppct("response.fights_usa"), and in the tier that it leads, nobody sends them unless it does. Both probabilities are assumed. We give all partners the reliability of defence pacts found by
 #cite(<berkemeier2018>, form: "prose"), #ppct("reliability.coalition"). This is an analogy. That study counts allies who did in a war what their treaty required, which was mostly to fight, whereas $r$ concerns any response to a lesser breach. The value also pools early pacts, most of which were honoured, with later ones. In that study's data, six of forty-three later defence pacts were honoured, and #sourced("later-alliances") of later alliances of all kinds. The reliability of Ukraine's own forces, #ppct("reliability.ukraine"), is assumed. 
 
-The stance of the United States is public, and follows a Markov chain. It starts _conditional_, and leaves that state at a rate of #p("us.changes_per_year"), to become _committed_ with a probability of #ppct("us.lean") and otherwise _disengaged_. It returns at a rate of #p("us.returns_per_year"). A disengaged United States blocks the third tier. Conditional backing lasts only while Ukraine is in good standing, and each confirmed Ukrainian breach lowers that standing in proportion to its severity.
+The stance of the United States is public, and changes at random. It starts _conditional_, and may become _committed_ or _disengaged_. A disengaged United States blocks the third tier. Conditional backing lasts only while Ukraine largely complies too.
 
 A response arrives after #p("response.preagreed_minimum_hours") plus a random delay with a mean of #p("response.preagreed_mean_hours"). This time runs from the partners' decision, not from the breach. Its mean of #sourced("precedent") fits NATO's response to Russian drones over Poland @devdiscourse2025, but past enforcers often took days to fire (@sec-validation).
 
 == What Russia believes <sec-beliefs>
 
 Russia's initial belief in a response does not come from the plan's text. By default it starts out knowing the partners' reliability, and expects what each measure would deliver with the strength that arrives, by @eq-promise, within #p("beliefs.waits_hours"), or within #p("beliefs.waits_in_war_hours") in an open war.
-The shorter wait is the time from the third tier's call to a collapse, and we use it for the second tier too.
-Russia first expects each tier at its announced time and discounts it by #ppct("beliefs.delay_discount") for each day of expected delay. It then learns from how soon, and how often, at least #ppct("beliefs.force_that_counts") of all partners' strength arrives. This threshold is Russia's own; those of Appendix B record whether a tier was delivered.
+Russia first expects each tier at its announced time and discounts it by #ppct("beliefs.delay_discount") for each day of expected delay. It then learns from how soon, and how often, at least #ppct("beliefs.force_that_counts") of all partners' strength arrives.
 
 Russia _learns a reputation_, as #cite(<weisiger2015>, form: "prose") would expect, which multiplies its initial forecast for every tier and for an open war:
 $ R_t = (1 + s thin A_t) / (1 + s thin E_t). $ <eq-reputation>
 Here $A_t$ counts the responses that have arrived at any of the partners' tiers. $E_t$ counts those that were due by Russia's initial forecast for each breach, given its severity, the evidence and the US stance. If responses are Poisson events, $R_t$ is the posterior mean of a factor with a Gamma prior of mean one and variance $s$, the _spillover_. We assume $s$ to be #p("beliefs.spillover"). Its range (#prange("beliefs.spillover")) runs from the spread of published rates at which alliances were honoured to that of partners who come either always or never.
-Each tier also has its own record: the multiplier for that tier is $(N R_t + a) \/ (N + e)$, where $a$ counts its responses, $e$ those that were due, and $N$ is #p("beliefs.strength"). Both counts fade with a half-life of #p("beliefs.half_life_days").
+Each tier also has its own record, which fades with time.
 Without spillover, Russia only _learns by tier_. The third tier supplies most of the deterrent but is seldom called, so refusals at the second then hardly change Russia's fear of a major attack or of a war. This resembles the view of #cite(<press2005>, form: "prose").
 
 == Design of the experiments <sec-design>

@@ -22,7 +22,7 @@
 #let others = (
   ([Denial per hour: land force], "measures.reassurance_force_land.denial"),
   ([Denial per hour: Ukraine’s action], "measures.local_action.denial"),
-  ([Weight $N$ of the initial belief], "beliefs.strength"),
+  ([Weight of the initial belief], "beliefs.strength"),
   ([Spillover $s$ of reputation], "beliefs.spillover"),
   ([Spread of Russia’s motives], "opportunities.motive_spread"),
   ([Payoff of direct war, in $C$ and $K$], "payoff.direct_war"),

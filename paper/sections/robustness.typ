@@ -25,11 +25,8 @@ The others let Russia's motives vary between cease-fires; double both its wait f
 
 *What holds.* #claim("robust-survival") #claim("robust-violence") #claim("robust-belief")
 
-*What does not.* #claim("fragile-sizes") #claim("fragile-endings") #claim("fragile-belief") #claim("fragile-speed")
-#claim("fragile-learning")
+*What does not.* #claim("fragile-sizes") #claim("fragile-endings") #claim("fragile-belief") #claim("fragile-learning")
 
-#if there("all-assumptions") [*A gain is not assured.* Every direction whose share we can estimate fails in some sets of assumptions (@tab-joint). #claim("samples") #claim("joint-violence") #claim("whole-shares") #claim("whole-risk") #claim("screened")]
+#if there("all-assumptions") [*A gain is not assured.* Every direction whose share we can estimate fails in some sets of assumptions (@tab-joint). #claim("whole-shares") #claim("whole-risk")]
 
-*Which results need the agents?* None of the directions needs separate decisions. If all partners share every random draw, they decide almost as one defender, and every entry of @tab-variants keeps its direction. #if supported("separate") [Separate decisions only lower the gain a little.] That variant keeps the US stance and states that differ in will; we have not built a game of two players. The supplement uses the agents to ask who takes part. What the directions do use is the course of a violation in time: its levels, its race with the response, and repeated calls from which Russia learns.
-
-*Other checks.* #if there("learning") [#claim("learning") #claim("learning-change")] The supplement has a global sensitivity analysis of a few settings. #claim("drivers-lead")
+*Which results need the agents?* None of the directions needs separate decisions. If all partners share every random draw, they decide almost as one defender, and every entry of @tab-variants keeps its direction. #if supported("separate") [Separate decisions only lower the gain a little.] That variant keeps the US stance and states that differ in will; we have not built a game of two players. What the directions do use is the course of a violation in time: its levels, its race with the response, and repeated calls from which Russia learns.

@@ -2,7 +2,7 @@
 
 = Calibration and consistency checks <sec-validation>
 
-The calibration gives the model a plausible baseline. It does not validate the partners' effect, because no comparable plan has been observed. Only the comparisons with other cease-fires are out of sample, and they concern the baseline.
+The calibration gives the model a plausible baseline. It does not validate the partners' effect, because no comparable plan has been observed.
 
 *Calibration.* We fitted #count("fitted") of the model's #count("parameters") parameters to seven patterns from cease-fires without an agreed response (@tab-calibration#if there("validation") [ and @tab-patterns] in Appendix A). The rate of violations and the speed at which truces fade come from the OSCE's monitors in Donbas, mostly as reported in the press @lb2018, and from
 #cite(<acled2020>, form: "prose"). Fire in the first days comes from the Ukrainian military's own figures during three short truces of the present war. Survival comes from truces in civil wars without a settlement or peacekeepers,
@@ -12,18 +12,9 @@ the model with Gaussian processes, sample the posterior with an ensemble sampler
 #if there("validation") [
   *Patterns that were not fitted.* #claim("patterns") The effect of armed peacekeepers was met only after we added mechanisms that we knew would change it, and we made Russia's value of war a hidden trait with these patterns in view.
   #claim("allies") Their speed is one reason to call the default favourable. We first counted the combat forces that partners send, which missed both targets on force from above, and then changed the measure to exchanges of fire, which is what the record counts.
-
-  *Past enforcers.* A language model coded major attacks on lines that a third party had promised to enforce, and no person has checked the coding. #claim("enforcers-verdict")
-  It sets no default, and only widened the range of delays. In none of its cases did a guarantor fire on a nuclear power's own forces.
 ]
 
-#if "validation.others" in data.tables [
-  *Other cease-fires.* We simulated the terms of truces in Kashmir, Nagorno-Karabakh, Lebanon and between Thailand and Cambodia, which played no part in the calibration. #claim("others-observed")
-]
-
-*Minsk.* In the data of the Uppsala Conflict Data Program, fatal events fell further after both Minsk agreements than violations do in the model. Both followed open war, which the model omits and whose last days fell within the cease-fire, whereas simulated violence starts low and rises.
-Our earlier recorded predictions, whose baseline is the first two weeks, therefore fail on both. Two measures that we declared after the first miss, the level relative to the third and fourth weeks and the duration, lie within the model's wide ranges, but these are weak tests.
-We keep those predictions, and later recorded another with the later baseline, without an outside timestamp. The miss concerns the course of violence without enforcement, so the model should not be used for the first weeks of a cease-fire; our results compare whole years with and without partners.
+*Minsk.* In the data of the Uppsala Conflict Data Program, fatal events fell further after both Minsk agreements than violations do in the model, so our recorded predictions fail on both. Both followed open war, which the model omits. It should therefore not be used for the first weeks of a cease-fire; our results compare whole years with and without partners.
 The model cannot test whether Minsk failed for lack of enforcement, because it assumes that enforcement deters.
 
-#if there("signs") [*Directional tests.* We changed single settings and compared the direction of each effect with theory. #claim("signs") The failures concern the speed and cost of attribution, and the number of Ukrainian violations. None varies the partners' commitment, and we draw no conclusion about monitoring here.]
+The supplement has weaker checks against other cease-fires and past enforcers, and directional tests, some of which contradict theory.

@@ -163,7 +163,6 @@ def test_the_passage_to_quote_names_its_case_and_its_conditions():
         ("robust-survival", "variants-second-seed.least.contribution.slow", -0.1),
         ("robust-belief", "joint-empty.mean.contribution", -0.07),
         ("robust-violence", "variants.most.lesser-relative.plan", 0.05),
-        ("abstract-overlap", "joint-timely.renounced", 0.03),
         ("factorial", "factorial-second-seed.contribution.empty.frozen-timely", 0.03),
         ("factorial-endings", "factorial.collapsed-added.underrated.frozen", 0.03),
         ("spillover", "belief.lasts-added.empty.any-breach.0.3", 0.1),
