@@ -108,7 +108,7 @@ def remaining_steps(
         )
     if whole_deals.why_outdated():
         yield Step(
-            "python -m experiments.talks.whole_deals.precomputed", 2000, partial(whole_deals.renew, workers)
+            "python -m experiments.talks.whole_deals.precomputed", 5200, partial(whole_deals.renew, workers)
         )
     if outdated := briefings.stale():  # in one step, since they share runs
         from ceasefire.api import precomputed_briefings

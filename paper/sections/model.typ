@@ -85,7 +85,7 @@ probability is #ppct("response.fights_usa"), and in the tier that it leads, nobo
 
 The stance of the United States is public, and changes at random. It starts _conditional_, and may become _committed_ or _disengaged_. A disengaged United States blocks the third tier. Conditional backing lasts only while Ukraine largely complies too.
 
-A response arrives after #p("response.preagreed_minimum_hours") plus a random delay with a mean of #p("response.preagreed_mean_hours"). This time runs from the partners' decision, not from the breach. Its mean of #sourced("precedent") fits NATO's response to Russian drones over Poland @devdiscourse2025, but past enforcers often took days to fire (@sec-validation).
+A response arrives after #p("response.preagreed_minimum_hours") plus a random delay with a mean of #p("response.preagreed_mean_hours"). This time runs from the partners' decision, not from the breach. Its mean of #sourced("precedent") fits NATO's response to Russian drones over Poland @devdiscourse2025, but past enforcers often took days to fire.
 
 == What Russia believes <sec-beliefs>
 

@@ -16,6 +16,9 @@ from experiments.talks.terms import ceasefire as agreed_ceasefire
 from experiments.talks.whole_deals import deals, precomputed, run_lists
 from experiments.talks.whole_deals.run_lists import StoredRuns
 from experiments.talks.whole_deals.values import Variant, WholeDeals
+from experiments.talks.worth import MOST_TRUST
+from experiments.versioning import identity
+from tests.support.tiers import long_except
 from tests.support.whole_deals import (
     ALONE,
     FLEXIBLE,
@@ -54,12 +57,34 @@ def test_what_needs_the_switch_is_refused_without_it(settings):
         resolve_talks(settings=settings)
 
 
-def test_the_precomputed_runs_are_current_and_serve_every_built_in_guarantee():
+def test_the_precomputed_runs_are_current():
     assert not precomputed.why_outdated(), "renew them: python -m experiments.talks.whole_deals.precomputed"
-    for name in listed_frameworks():
-        worth = worth_of(talks(name, FLEXIBLE))
-        assert worth.origin == "precomputed" and not worth.unvalued(), name
     assert worth_of(talks()).without_guarantees.origin == "precomputed"
+
+
+@pytest.mark.parametrize("name", long_except(listed_frameworks(), "snapback", ALONE))
+def test_every_attempt_under_a_built_in_guarantee_is_precomputed(name):
+    worth = worth_of(talks(name, FLEXIBLE))
+    assert worth.origin == "precomputed" and not worth.unvalued()
+    assert max(worth.trusts) == MOST_TRUST
+    assert all(each.is_precomputed for trust in worth.trusts for each in worth.run_lists(trust))
+
+
+@pytest.mark.parametrize("settings", [{"reliability": 0.8}, {"talks.guarantee": "negotiated"}], ids=str)
+def test_a_round_reliability_and_a_negotiated_guarantee_start_from_precomputed_runs(settings):
+    assert worth_of(talks(PLAN, settings)).origin == "precomputed"
+
+
+def test_a_new_version_of_the_talks_keeps_the_precomputed_runs(monkeypatch):
+    monkeypatch.setattr(identity, "SEMANTICS", identity.SEMANTICS + 1)
+    monkeypatch.setattr(identity, "TALKS_ESTIMATOR", identity.TALKS_ESTIMATOR + 1)
+    assert precomputed._why_unusable.__wrapped__() == ""
+    assert WholeDeals(talks(), precomputed.stored_runs()).origin == "precomputed"
+
+
+def test_a_further_reliability_outdates_the_file_but_leaves_it_usable(monkeypatch):
+    monkeypatch.setattr(precomputed, "RELIABILITIES", (*precomputed.RELIABILITIES, 0.95))
+    assert precomputed.why_outdated() == "its scenarios have changed" and precomputed.stored_runs().by_key
 
 
 @pytest.mark.usefixtures("empty_cache")
@@ -83,7 +108,8 @@ def test_a_damaged_file_is_outdated_and_gives_no_runs(monkeypatch, tmp_path):
 
 
 @pytest.mark.parametrize(
-    "settings", [{"reliability": 0.9}, {"worth.seed": 7}, {"model_version": 14}, {"talks.assumed_effects": 0}]
+    "settings",
+    [{"reliability": 0.93}, {"worth.seed": 7}, {"model_version": 14}, {"talks.assumed_effects": 0}],
 )
 def test_precomputed_runs_serve_no_other_cease_fires(settings):
     assert worth_of(talks(PLAN, settings)).unvalued()
