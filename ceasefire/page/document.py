@@ -6,7 +6,7 @@ import base64
 import gzip
 import json
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -30,6 +30,7 @@ from environment.engine.sources import ROOT
 from environment.frameworks import framework as frameworks
 from environment.frameworks.names import PLAN
 from environment.support.formatting import typeset
+from experiments.settings.plain_names import plain_framework
 from experiments.versioning.identity import SELECTABLE, SEMANTICS
 from packaging_support.names import VERSION
 
@@ -149,6 +150,7 @@ def _render(
         normal_95=NORMAL_95,
         deterrence=deterrence_curves(ESTIMATES),
         compared=explainer.frameworks_chart(answers["frameworks"]),
+        guarantees=_guarantees(answers["frameworks"]),
         arms=ARM_LABELS,
         colours=explainer.COLOURS,
         top=explainer.TOP,
@@ -169,6 +171,12 @@ def _render(
         models=SELECTABLE,
         **values,
     )
+
+
+def _guarantees(names: Iterable[str]) -> dict[str, str]:
+    """Return the titles of built-in frameworks by their plain names, with the plan first."""
+    ordered = sorted(names, key=lambda name: name != PLAN)
+    return {plain_framework(name): frameworks.short_title(frameworks.load(name)) for name in ordered}
 
 
 def _sources() -> list[str]:

@@ -20,11 +20,12 @@ from ceasefire.page.article.first_section import ARM_LABELS, SQUARES, USUAL, hea
 from ceasefire.page.document import DATA, PAPER, exercise_page, findings_page, front_line, single_file, stored
 from ceasefire.page.theme import MEANINGS, NEUTRAL
 from ceasefire.page.tools.analysts import briefing
-from ceasefire.page.tools.negotiation import talks
+from ceasefire.page.tools.negotiation import PUBLISHED, talks
 from ceasefire.page.tools.setting_list import settings
 from environment.errors import BadInput, CeasefireError
 from environment.support.file_limits import limited
 from experiments.running.warmup import warm
+from experiments.settings.plain_names import plain_framework
 from experiments.settings.scenario import listed_frameworks
 from experiments.storage.export_folder import set_aside
 from experiments.storage.export_record import RECORD, entries_of, record_text
@@ -35,7 +36,8 @@ STORIES = 16
 MARK = "ceasefire-page.txt"
 """File that lists an export's files, so that a later export may replace them."""
 NEGOTIATIONS = 4
-"""Negotiations included in an export."""
+"""Negotiations included in an export, for each of the `GUARANTEES`."""
+GUARANTEES = tuple(PUBLISHED)
 
 
 def write_page(out: str, url: str = "") -> Path:
@@ -67,7 +69,7 @@ def write_page(out: str, url: str = "") -> Path:
         write_json(folder / "data" / "front.json", front_line())
         write_json(folder / "data" / "settings.json", settings())
         write_stories(folder / "data", STORIES, with_reruns=True)
-        negotiations = [talks({"replication": k}, lambda done, of: None) for k in range(NEGOTIATIONS)]
+        negotiations = {plain_framework(name): _negotiations(name) for name in GUARANTEES}
         write_json(folder / "data" / "talks.json", negotiations)
         data = stored(folder / "data")
         (folder / "briefing").mkdir()
@@ -89,6 +91,11 @@ def write_page(out: str, url: str = "") -> Path:
     }
     _replace_export(target, files, names or [])
     return target
+
+
+def _negotiations(framework: str) -> list[dict[str, Any]]:
+    requests = ({"framework": framework, "replication": number} for number in range(NEGOTIATIONS))
+    return [talks(request, lambda done, of: None) for request in requests]
 
 
 def _replace_export(target: Path, files: dict[str, bytes], earlier_names: Sequence[str]) -> None:

@@ -19,9 +19,10 @@ if TYPE_CHECKING:
 
 
 def shrink_export(patch: pytest.MonkeyPatch) -> None:
-    """Limit an export to four replays, and to the exercise's first seed and that of a firm Russia."""
+    """Limit an export to four replays and two guarantees, and to the exercise's first seed and that of a firm Russia."""
     paths = precomputed._paths
     patch.setattr("ceasefire.page.export.STORIES", 4)
+    patch.setattr("ceasefire.page.export.GUARANTEES", ("multi-tier", "snapback"))
     patch.setattr(precomputed, "_paths", lambda exercise, seeds, firm: paths(exercise, seeds[:1], firm))
 
 

@@ -15,8 +15,8 @@ QUESTION = "Does a reliable response deter Russia?"
 RUSSIAS_CHOICE = "Russia chooses whether to attack"
 
 
-def introduction(model: CeasefireModel) -> str:
-    """Return HTML with the question, a strip with Russia's choice and each tier, and the framework's caveats."""
+def introduction(model: CeasefireModel, title: str = QUESTION) -> str:
+    """Return HTML with a title, a strip with Russia's choice and each tier, and the framework's caveats."""
     framework = model.world.framework
     steps = [f'<li class="russia"><b>{RUSSIAS_CHOICE}</b></li>']
     for tier in framework.tiers:
@@ -27,7 +27,7 @@ def introduction(model: CeasefireModel) -> str:
     if not framework.tiers:
         notes = [framework.summary, *notes]
     paragraphs = "".join(f"<p>{escape(note)}</p>" for note in notes)
-    return f'<h1>{QUESTION}</h1><ul class="steps">{"".join(steps)}</ul>{paragraphs}'
+    return f'<h1>{title}</h1><ul class="steps">{"".join(steps)}</ul>{paragraphs}'
 
 
 def _occasion(tier: Tier) -> str:

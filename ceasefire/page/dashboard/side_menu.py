@@ -16,6 +16,9 @@ from mesa.visualization.solara_viz import UserInputs, split_model_params
 
 from ceasefire.page.dashboard.controls import PressGuard
 from environment.errors import BadInput
+from environment.frameworks import framework as frameworks
+from experiments.settings.plain_names import plain_framework
+from experiments.settings.scenario import listed_frameworks
 
 UNCHANGED, CHANGED = "Settings", "Press Reset to apply your changes."
 
@@ -92,6 +95,22 @@ def initial_values(controls: dict[str, Any], given: Mapping[str, Any]) -> dict[s
     """Return the values with which some controls start: a fixed one, or else a `given` one, or else their own."""
     inputs, fixed = split_model_params(controls)
     return {key: control.get("value") for key, control in inputs.items()} | {**given, **fixed}
+
+
+def with_titles(controls: dict[str, Any], key: str) -> dict[str, Any]:
+    """Return controls in which one lists the built-in frameworks by their titles. The model still gets their names."""
+    control = controls.get(key)
+    if not isinstance(control, dict) or "values" not in control:
+        return controls
+    items = {
+        plain_framework(name): {
+            "text": frameworks.short_title(frameworks.load(name)),
+            "value": plain_framework(name),
+        }
+        for name in listed_frameworks()
+    }
+    values = [items.get(str(value), value) for value in control["values"]]
+    return controls | {key: control | {"values": values}}
 
 
 def press(page: Any, label: str) -> None:

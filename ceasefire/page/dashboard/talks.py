@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from base64 import b64encode
+from collections.abc import Iterable, Sequence
+from dataclasses import asdict
 from functools import cached_property, partial
 from html import escape
 from typing import Any
@@ -10,79 +12,36 @@ from typing import Any
 import mesa
 import reacton
 import solara
-from mesa.visualization import Slider
 from mesa.visualization.utils import update_counter
 
 from analysis.charts.frame import house_style, rendered
-from analysis.talks.answer import answer_sentences, terms_rows, without_given_guarantee
 from analysis.talks.demands import Demands
 from analysis.talks.demands_chart import demands_figure
 from ceasefire.page.dashboard.model import MODEL_LOCK
 from ceasefire.page.dashboard.pace import pace
-from ceasefire.page.dashboard.side_menu import Menu, dashboard, initial_values, press
-from environment.support.plain_values import whole_number
+from ceasefire.page.dashboard.side_menu import Menu, press, with_titles
+from ceasefire.page.dashboard.talks_choice import CONTROLS, TalksChoice
+from ceasefire.page.tools.negotiation import DEAL_VIEW, OPEN_DEAL
+from ceasefire.page.tools.shown_talks import TERMS_HEADS
 from environment.talks.packages import PRINCIPALS
-from environment.talks.parameters import schema
 from experiments.talks.course import first_talks
-from experiments.talks.engine import TRUCES, course, prepare
-from experiments.talks.setting import resolve_talks
-
-SEED = 1
-RELIABILITIES = [0.0, 0.1, 0.2, 0.3, 0.41, 0.5, 0.6, 0.7, 0.8, 0.9, 1.0]
-"""Reliabilities whose package values are precomputed. Any other would take minutes."""
-RED_LINES: dict[str, dict[str, Any]] = {
-    "firm": {},
-    "flexible": {"talks.red_lines": "cost", "weight.russia.aims": 0.0},
-}
-PRESSURE_FROM = {"the final proposal": "final", "the first round": "start"}
-PRESSURE, ON_RUSSIA = (schema()[key].value for key in ("talks.pressure", "talks.pressure_on_russia"))
-
-
-def _select(label: str, value: object, values: list[Any]) -> dict[str, Any]:
-    return {"type": "Select", "label": label, "value": value, "values": values}
-
-
-CONTROLS: dict[str, Any] = {
-    "reliability": _select("Partners' reliability", 0.41, RELIABILITIES),
-    "pressure": Slider("Pressure on Ukraine", PRESSURE, 0.0, 1.0, 0.05),
-    "pressure_on_russia": Slider("Share on Russia", ON_RUSSIA, 0.0, 2.0, 0.25),
-    "pressure_from": _select("Pressure acts from", "the final proposal", [*PRESSURE_FROM]),
-    "red_lines": _select("Russia's red lines", "firm", [*RED_LINES]),
-    "replication": Slider("Replication", 0, 0, 99, 1),
-}
-"""The page's inputs, as Mesa's ``model_params``. Reset applies them."""
+from experiments.talks.engine import TRUCES
 
 
 class WatchedTalks(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
-    """The first attempt of ``ceasefire talks``, after its first proposal.
-
-    It is built from the plain values of the `CONTROLS`.
-    """
+    """The attempt at talks that the web app shows, after its first proposal. It takes the fields of `TalksChoice`."""
 
     is_preview = False  # whether these are the finished talks with which the page opens
 
-    def __init__(
-        self,
-        reliability: float = 0.41,
-        pressure: Any = PRESSURE,
-        pressure_on_russia: Any = ON_RUSSIA,
-        pressure_from: str = "the final proposal",
-        red_lines: str = "firm",
-        replication: int = 0,
-    ) -> None:
-        super().__init__(rng=SEED)
-        settings = {
-            "reliability": reliability,
-            "talks.pressure": pressure,
-            "talks.pressure_on_russia": pressure_on_russia,
-            "talks.pressure_from": PRESSURE_FROM[pressure_from],
-            **RED_LINES[red_lines],
-        }
-        self._setting = resolve_talks(settings=settings)
-        self._replication = whole_number("replication", replication)
-        with MODEL_LOCK:  # visitors share the cached package values
-            self._worth = prepare(self._setting)
-            self.talks = first_talks(self._setting, self._worth, TRUCES["compiled"], SEED, self._replication)
+    def __init__(self, **values: Any) -> None:
+        self.choice = choice = TalksChoice(**values)
+        self.shown = shown = choice.simulated()
+        super().__init__(rng=choice.seed)
+        run = shown.request.seed, shown.request.replication
+        with MODEL_LOCK:
+            self.talks = first_talks(
+                shown.setting, shown.worth, TRUCES["compiled"], *run, after_failures=shown.attempt - 1
+            )
             self.step()
 
     def step(self) -> None:
@@ -98,35 +57,47 @@ class WatchedTalks(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
                 self.run_for(1)
 
     @cached_property
-    def agreement(self) -> str:
-        """HTML with the sentences and the table of terms that the web app has for these talks, once they agree."""
-        space = self._setting.space
-        whole = course(self._setting, SEED, self._replication, "compiled")
-        control = without_given_guarantee(self._setting, self._worth, whole)
-        sentences = answer_sentences(self._setting, whole, control)
-        outcome, concessions, _, *assumptions = map(escape, sentences)
-        paragraphs = "".join(f"<p>{sentence}</p>" for sentence in (outcome, concessions, *assumptions))
-        rows = "".join(_table_row("td", row) for row in terms_rows(space, whole))
-        table = f"<table>{_table_row('th', ('Issue', 'Who conceded', 'Agreed'))}{rows}</table>"
-        return f"{paragraphs}<details><summary>The agreed terms</summary>{table}</details>"
+    def ending(self) -> tuple[str, str]:
+        """HTML with the web app's answer and table of terms for the finished talks, and HTML with its notes."""
+        answer, notes = self.shown.answer()
+        html = _paragraphs(answer)
+        if terms := self.shown.terms():
+            rows = "".join(_table_row("td", row) for row in terms)
+            table = f"<table>{_table_row('th', TERMS_HEADS)}{rows}</table>"
+            html += f"<details><summary>The agreed terms</summary>{table}</details>"
+        return html, _paragraphs(notes)
 
 
-def _table_row(tag: str, cells: tuple[str, ...]) -> str:
+def _paragraphs(texts: Iterable[str]) -> str:
+    return "".join(f"<p>{escape(text)}</p>" for text in texts)
+
+
+def _table_row(tag: str, cells: Sequence[str]) -> str:
     return f"<tr>{''.join(f'<{tag}>{escape(cell)}</{tag}>' for cell in cells)}</tr>"
+
+
+def _chart_address(demands: Demands) -> str:
+    """Return the chart of the demands as a data address. It has no titles, since the page has them as text."""
+    with house_style():
+        figure = demands_figure(demands)
+        figure.suptitle("")
+        for axes in figure.axes:
+            axes.set_title("", loc="left")
+        [chart] = rendered(figure, "demands", demands.finding(), demands.finding(), ["svg"]).values()
+    return f"data:image/svg+xml;base64,{b64encode(chart).decode()}"
 
 
 @solara.component
 def negotiation(model: WatchedTalks) -> None:
-    """Show the present proposal or the agreement in words, and each side's demand with all proposals so far."""
+    """Show the present proposal or the ending in words, and each side's demand with all proposals so far."""
     update_counter.get()
     talks, page = model.talks.model, reacton.core.get_render_context()
-    with MODEL_LOCK, house_style():
-        demands = Demands(talks.space, model.talks.meeting(), talks.values)
+    with MODEL_LOCK:
+        demands, is_over = Demands(talks.space, model.talks.meeting(), talks.values), talks.over
+        status, notes = model.ending if is_over else (_paragraphs([_proposal_words(demands)]), "")
         finding = demands.finding()
-        status = model.agreement if demands.is_agreed else f"<p>{escape(_proposal_words(demands))}</p>"
         replies = " ".join([f"{finding}.", *map(demands.summary, PRINCIPALS)])
-        figure = demands_figure(demands)
-        [chart] = rendered(figure, "demands", finding, finding, ["svg"]).values()
+        chart = _chart_address(demands)
 
     def skip() -> None:
         model.run_to_ending()
@@ -139,30 +110,26 @@ def negotiation(model: WatchedTalks) -> None:
                 solara.Button("Skip to the end", on_click=skip, small=True)
             else:
                 solara.Button("Start from round 1", on_click=partial(press, page, "Reset"), small=True)
+        solara.HTML(unsafe_innerHTML=escape(model.shown.subject()), classes=["subject"])
         solara.HTML(unsafe_innerHTML=status, classes=["status"], attributes={"role": "status"})
+        with solara.Div(classes=["toolbar", "sequel"]):
+            if is_over and model.shown.course.truces:
+                solara.Button(OPEN_DEAL, href=model.choice.address(DEAL_VIEW), target="_blank", small=True)
         solara.HTML(unsafe_innerHTML=escape(replies), classes=["replies"], attributes={"role": "status"})
-        source = f"data:image/svg+xml;base64,{b64encode(chart).decode()}"
-        solara.HTML("img", style={"width": "100%"}, attributes={"src": source, "alt": finding})
+        solara.HTML("img", style={"width": "100%"}, attributes={"src": chart, "alt": finding})
+        solara.HTML(unsafe_innerHTML=notes, classes=["quiet", "basis"])
     if not model.is_preview:
         pace(model)
 
 
 def _proposal_words(demands: Demands) -> str:
-    if demands.meeting.outcome >= 0:
-        return "The talks end without an agreement."
     return f"In round {demands.meeting.rounds}, the United States proposes: {demands.latest_proposal()}."
 
 
-def _opening() -> Menu:
-    """Return a menu with finished talks, whose next step starts them again."""
-    menu = Menu(WatchedTalks, CONTROLS, initial_values(CONTROLS, {}))
+def talks_menu(choice: TalksChoice) -> Menu:
+    """Return a new visitor's menu with finished talks, whose next step starts them again."""
+    menu = Menu(WatchedTalks, with_titles(CONTROLS, "guarantee"), asdict(choice))
     model = menu.model.peek()
     model.run_to_ending()
     model.step, model.is_preview = menu.restart, True
     return menu
-
-
-@solara.component
-def talks_page() -> None:
-    """Show a finished negotiation with Mesa's controls, with a separate model for each visitor."""
-    dashboard(solara.use_memo(_opening, []), [negotiation], "Talks")

@@ -1,6 +1,6 @@
 // Convert between the state of the web app (the view) and the URL fragment. Values out of range are corrected.
 
-import { CONTROLS, DEFAULTS, PRESETS, SURVIVAL, assumptions, differing, earlierDefaults, isSpecial, storedAnswer } from "./assumptions.js";
+import { CONTROLS, DEFAULTS, PRESETS, SURVIVAL, assumptions, differing, earlierDefaults, isSpecial, plainFramework, storedAnswer } from "./assumptions.js";
 import { decode, encode } from "./design.js";
 import { all, files, json, knownSettings, optional, sent } from "./dom.js";
 import { specs } from "./settings.js";
@@ -17,7 +17,7 @@ const UNVERSIONED_GAME = { v: "1", game: "1-8" };
 const RANGE = /^-?[\d.e-]+\.\.-?[\d.e-]+$/;
 /** The quantities that a target of release 0.6 names as its goal, and the bound that each stands for. */
 const FORMER_GOALS = { survival: "at_least", contribution: "at_least", war_risk: "at_most" };
-const PLAIN = { ...DEFAULTS, day: 365, square: null, q: "plan", quantity: SURVIVAL, part: "", design: "", talks: null, seat: "", v: "", game: "", choices: "", orders: "", folder: "", about: "", tool_model: "" };
+const PLAIN = { ...DEFAULTS, day: 365, square: null, q: "plan", quantity: SURVIVAL, part: "", design: "", talks: null, guarantee: "plan", seat: "", v: "", game: "", choices: "", orders: "", folder: "", about: "", tool_model: "" };
 
 /** Return the framework, scenario and settings of a cease-fire, with defaults for whatever is missing. */
 export const one = (choice) => ({ ...Object.fromEntries(Object.keys(USUAL).map((key) => [key, choice[key] ?? USUAL[key]])), settings: { ...choice.settings } });
@@ -174,6 +174,7 @@ export async function read(address) {
     tool_model: among("tool_model", given.get("tool_model"), MODELS, ""),
     design: kept("design", given.get("design"), encode(decode(given.get("design")))),
     talks: given.get("talks") ? Math.floor(within("talks", given.get("talks"), 0, 2 ** 32 - 1, 0)) : null,
+    guarantee: among("guarantee", given.has("guarantee") ? plainFramework(given.get("guarantee")) : null, all("#guarantee option").map(({ value }) => value), PLAIN.guarantee),
     own: await choice("own"),
     ...await quantityAndVaried(),
     at: among("at", given.get("at")?.replace("questions", "ask"), SECTIONS, section(given)),

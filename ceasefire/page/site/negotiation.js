@@ -6,7 +6,8 @@ import { downloads } from "./download.js";
 
 const SIDES = { Russia: "ru", Ukraine: "ua" };
 const [TOP, BOTTOM] = [26, 220];
-const precomputed = embedded("data/talks.json");
+const precomputed = embedded("data/talks.json"); // by guarantee and replication
+const hasDashboard = "dashboard" in document.documentElement.dataset;
 
 /** Return the ticks of the vertical axis that both panels share, and a function that places a value on it. */
 function verticalScale(proposals) {
@@ -49,7 +50,7 @@ function panel(side, { proposals, circled, summaries }, { ticks, y }) {
 }
 
 function figure(found, command) {
-  const { finding, proposals, summaries } = found;
+  const { subject, finding, proposals, summaries } = found;
   if (!proposals.length) return [make("p", { className: "note" }, "The talks end before any proposal is made, so there is no chart.")];
   const sides = Object.keys(SIDES);
   const scale = verticalScale(proposals);
@@ -57,41 +58,52 @@ function figure(found, command) {
   const key = ["Line: the side’s demand, the least that it would accept. Filled dot: it accepts. Open dot: it refuses. Cross: a red line rules the proposal out. Ring: the terms that are agreed in the end.", ...found.chart_notes].join(" ");
   const rows = [["round", "day", "gain_russia", "gain_ukraine", "accepted_by", "demand_russia", "demand_ukraine"],
     ...proposals.map((each) => [each.round, each.day, each.Russia, each.Ukraine, each.accepted.join(" "), each.demand_Russia, each.demand_Ukraine])];
-  const note = [...Object.values(summaries), key, `One negotiation: ${command}`].join(" ");
+  const note = [subject, ...Object.values(summaries), key, `One negotiation: ${command}`].join(" ");
   return [make("p", {}, make("b", {}, `${finding}.`)), ...sides.flatMap((side, k) => [charts[k], make("p", { className: "note" }, summaries[side])]),
     make("p", { className: "note" }, key), downloads("negotiation", () => ({ title: finding, note, charts, rows }))];
 }
 
 function outcome(found, command, versionNote) {
-  const { title, answer, notes, terms, usual, lines } = found;
+  const { title, subject, answer, notes, heads, terms, usual, sequel, lines } = found;
+  const paragraphs = [...answer, usual].filter(Boolean).map((text) => make("p", {}, text));
+  const toDashboard = sequel && hasDashboard ? make("p", {}, make("a", { href: `../?${sequel.query}`, target: "_blank" }, sequel.words)) : "";
   return [
     make("h3", { className: "finding" }, title),
-    make("div", { className: "beside" }, make("div", {}, ...[...answer.slice(0, 2), usual].map((text) => make("p", {}, text))), make("figure", {}, ...figure(found, command))),
-    terms.length ? make("details", {}, make("summary", {}, "The agreed terms"), table(["Issue", "Who conceded", "Agreed"], terms)) : "",
-    make("p", { className: "note" }, `This is one ${precomputed ? "precomputed" : "simulated"} negotiation, and others end differently. ${[...answer.slice(2), ...notes, versionNote].join(" ")} `,
+    make("div", { className: "beside" }, make("div", {}, make("p", {}, make("b", {}, subject)), ...paragraphs, toDashboard), make("figure", {}, ...figure(found, command))),
+    terms.length ? make("details", {}, make("summary", {}, "The agreed terms"), table(heads, terms)) : "",
+    make("p", { className: "note" }, `This is one ${precomputed ? "precomputed" : "simulated"} negotiation, and others end differently. ${[...notes, versionNote].join(" ")} `,
       link("Download the transcript", () => save("negotiation.txt", lines.join("\n"))), " or run ", make("code", {}, command))];
 }
 
 export function negotiation(view, { remember }) {
-  let shown = null; // the replication of the negotiation on the screen
+  let shown = null; // the guarantee and replication of the negotiation on the screen
+  const asked = () => `${view.guarantee} ${view.talks}`;
   async function show() {
     shown = null;
+    $("#guarantee").value = view.guarantee;
     $("#negotiate").textContent = view.talks === null ? "Show a negotiation" : "Show another negotiation";
     if (view.talks === null) return $("#negotiation").replaceChildren();
-    const { talks, seed, scenario } = precomputed ? { talks: view.talks, seed: "1", scenario: "baseline" } : view;
+    const { talks, guarantee, seed, scenario } = precomputed ? { ...view, seed: "1", scenario: "baseline" } : view;
+    const mine = asked();
     return waiting($("#talks [role=status]"), async (signal) => {
-      const found = precomputed?.[talks] ?? await api("talks", { scenario, seed, replication: String(talks), settings: toolSettings(view) }, signal);
-      const options = [scenario !== "baseline" && `--scenario ${scenario}`, view.tool_model && `--set model_version=${view.tool_model}`];
+      const request = { framework: guarantee, scenario, seed, replication: String(talks), settings: toolSettings(view) };
+      const found = precomputed?.[guarantee]?.[talks] ?? await api("talks", request, signal);
+      const options = [guarantee !== "plan" && `--framework ${guarantee}`, scenario !== "baseline" && `--scenario ${scenario}`, view.tool_model && `--set model_version=${view.tool_model}`];
       const command = [`ceasefire talks --seed ${seed} --replication ${talks}`, ...options.filter(Boolean)].join(" ");
-      if (talks !== view.talks) return;
+      if (mine !== asked()) return;
       $("#negotiation").replaceChildren(...outcome(found, command, toolNote(view)));
-      shown = talks;
+      shown = mine;
     });
   }
-  $("#negotiate").onclick = () => {
-    view.talks = ((view.talks ?? -1) + 1) % (precomputed?.length ?? 2 ** 32);
+  function choose(change) {
+    Object.assign(view, change);
     remember("replace", "talks");
     show();
+  }
+  $("#negotiate").onclick = () => choose({ talks: ((view.talks ?? -1) + 1) % (precomputed?.plan.length ?? 2 ** 32) });
+  $("#guarantee").onchange = ({ target }) => {
+    $("#negotiation").replaceChildren(); // it belongs to another guarantee
+    choose({ guarantee: target.value, talks: view.talks ?? 0 });
   };
-  return { show, unsaved: () => shown !== view.talks && "The file lacks this negotiation, because it has not been simulated." };
+  return { show, unsaved: () => view.talks !== null && shown !== asked() && "The file lacks this negotiation, because it has not been simulated." };
 }

@@ -4,36 +4,37 @@ from __future__ import annotations
 
 import csv
 from collections.abc import Callable, Mapping
+from dataclasses import replace
 from typing import Any
+from urllib.parse import urlencode
 
 from analysis.estimation.reported import ENDS
-from analysis.talks.answer import (
-    answer_sentences,
-    assumption_notes,
-    setting_warnings,
-    terms_rows,
-    without_given_guarantee,
-)
 from analysis.talks.demands import Demands, crosses_red_line, states_demand
 from analysis.talks.negotiation import course_lines
-from analysis.wording.notes import in_brief
 from analysis.wording.phrases import MONTE_CARLO
 from ceasefire.page.document import ESTIMATES
 from ceasefire.page.request import CeasefireRequest
+from ceasefire.page.tools.shown_talks import TERMS_HEADS, ShownTalks
 from environment.frameworks.names import PLAN
 from environment.rules.draws import DAY
 from environment.support.formatting import format_percent
 from environment.talks.packages import PARTIES, PRINCIPALS
-from experiments.talks.engine import course, prepare
-from experiments.talks.setting import resolve_talks
+from experiments.settings.plain_names import plain_framework
 
 DIGITS = 4
-USUAL_CASE = "plan;firm;1"
-"""The design point of the published talks that has the default guarantee, red lines and effects of terms."""
+PUBLISHED = {
+    PLAN: "plan",
+    "snapback": "snapback",
+    "collective-defence": "collective-defence",
+    "ukraine-acts": "ukraine-alone",
+}
+"""The built-in guarantees of the published study of talks, and the names of their cases."""
+DEAL_VIEW, OPEN_DEAL = "deal", "Watch the cease-fire that followed"
+"""The Mesa dashboard's view of the cease-fire that follows a deal, and the words of the links to it."""
 
 
 def talks(data: Mapping[str, Any], progress: Callable[[int, int], None]) -> dict[str, Any]:
-    """Simulate the negotiation that ``ceasefire talks`` gives for a request's model, scenario, seed and replication.
+    """Simulate the negotiation of ``ceasefire talks`` for a request's framework, model, scenario and random numbers.
 
     Parameters
     ----------
@@ -45,35 +46,40 @@ def talks(data: Mapping[str, Any], progress: Callable[[int, int], None]) -> dict
     Returns
     -------
     dict
-        A ``title``, the ``answer`` and ``notes`` as sentences, the agreed ``terms``, and the ``proposals`` of the first
-        ``attempt`` that succeeded (otherwise of the first attempt). Its chart has a ``finding``, ``summaries`` by side,
-        ``chart_notes`` and the ``circled`` rounds. ``usual`` says how often talks agree.
-        ``lines`` is the full text report.
+        A ``title``, the ``subject``, ``answer`` and ``notes`` as sentences, the agreed ``terms`` with their ``heads``,
+        and the ``proposals`` of the ``attempt`` that `ShownTalks` selects. Its chart has a ``finding``, ``summaries``
+        by side, ``chart_notes`` and the ``circled`` rounds. ``usual`` says how often talks agree. ``sequel`` is the
+        dashboard's link to the cease-fire that followed, if any. ``lines`` is the full text report.
     """
     request = CeasefireRequest.parse(data)
-    setting = resolve_talks(PLAN, request.scenario, request.model_setting, None)
-    worth = prepare(setting, progress)
-    negotiation = course(setting, request.seed, request.replication, "compiled")
-    demands = Demands.of(setting.space, negotiation)
-    control = without_given_guarantee(setting, worth, negotiation)
+    shown = ShownTalks(replace(request, settings=request.model_setting), progress)
+    demands = shown.demands
+    answer, notes = shown.answer()
     return {
         "title": f"This negotiation ends {'in an' if demands.is_agreed else 'without an'} agreement",
         "agreed": demands.is_agreed,
-        "attempt": demands.attempt,
-        "answer": answer_sentences(setting, negotiation, control),
-        "notes": [
-            *in_brief(setting_warnings(setting.values)),
-            *assumption_notes(setting, name_setting=False),
-        ],
-        "terms": terms_rows(setting.space, negotiation),
+        "attempt": shown.attempt,
+        "subject": shown.subject(),
+        "answer": answer,
+        "notes": notes,
+        "heads": TERMS_HEADS,
+        "terms": shown.terms(),
         "proposals": proposals(demands),
         "finding": demands.finding(),
         "summaries": {PARTIES[side]: demands.summary(side) for side in PRINCIPALS},
         "chart_notes": demands.notes(),
         "circled": demands.rounds_of_deal,
-        "usual": usual_rate(),
-        "lines": "\n".join(course_lines(setting, worth, negotiation)).split("\n"),
+        "usual": usual_rate(request.framework),
+        "sequel": _sequel(shown.request) if shown.course.truces else None,
+        "lines": "\n".join(course_lines(shown.setting, shown.worth, shown.course)).split("\n"),
     }
+
+
+def _sequel(request: CeasefireRequest) -> dict[str, str]:
+    """Return the words and the query of the link to the cease-fire that followed a request's talks."""
+    run = {"scenario": request.scenario, "seed": request.seed, "replication": request.replication}
+    query = {"view": DEAL_VIEW, "guarantee": plain_framework(request.framework), **run, **request.settings}
+    return {"words": OPEN_DEAL, "query": urlencode(query)}
 
 
 def proposals(demands: Demands) -> list[dict[str, Any]]:
@@ -93,12 +99,15 @@ def proposals(demands: Demands) -> list[dict[str, Any]]:
     return records
 
 
-def usual_rate() -> str:
-    """Return a sentence on how often talks agree, from the published study of guarantees."""
+def usual_rate(framework: str) -> str:
+    """Return a sentence on how often talks agree under a guarantee; empty unless the published study has it."""
+    if framework not in PUBLISHED:
+        return ""
+    case = f"{PUBLISHED[framework]};firm;1"  # with the default red lines and effects of terms
     with (ESTIMATES / "guarantees.csv").open(encoding="utf-8", newline="") as file:
-        [row] = (row for row in csv.DictReader(file) if row["value"] == USUAL_CASE)
+        [row] = (row for row in csv.DictReader(file) if row["value"] == case)
     share, low, high = (format_percent(float(row[f"agreed{end}"])) for end in ENDS)
     return (
-        f"In our published study of the plan with this firm Russia, {share} of first attempts "
+        f"In our published study of this guarantee with this firm Russia, {share} of first attempts "
         f"agree ({MONTE_CARLO} {low} to {high})."
     )
