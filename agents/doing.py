@@ -207,9 +207,9 @@ class Snapshot:
         event = call.choices.get(state)
         if event is None:  # Ukraine's own forces
             if state in response.arrivals:
-                return "It acted as agreed."
+                return "It took local action."
             if call.answers[state]:
-                return "It acts as agreed."
+                return "It takes local action."
             return (
                 f"It did not act this time. Its reliability is {self.world.reliability[tier - 1][index]:.0%}."
             )

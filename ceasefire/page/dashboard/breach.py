@@ -85,7 +85,7 @@ def _priority(breach: Breach) -> tuple[bool, int, bool, float]:
 
 def hours(count: float) -> str:
     """Return a period in whole hours, such as "3 hours"."""
-    return counted(round(count), "hour", spec="d")
+    return counted(round(count), "hour", spec="d") if round(count) else "less than an hour"
 
 
 def heading(breach: Breach, now: float) -> str:
@@ -110,7 +110,11 @@ def heading(breach: Breach, now: float) -> str:
 
 def idle(tier: Tier) -> str:
     """Return a sentence on when a tier is called, to be shown while no breach is open."""
-    sentence = tier.trigger_type.waiting.format(opens=f"{tier.opens_hours.value:g} hours")
+    trigger, opens = tier.trigger_type, tier.opens_hours.value
+    if trigger.ongoing and not opens:
+        sentence = f"{trigger.clause}, this tier is called at once."
+    else:
+        sentence = trigger.waiting.format(opens=counted(opens, "hour", spec="g"))
     return f"{sentence} {_only_for(tier)}" if tier.is_selective else sentence
 
 
@@ -133,7 +137,7 @@ def uncalled_card(breach: Breach, tier: Tier, now: float) -> Card:
     if breach.case:
         return Card("", "Not called so far.")
     if due > 0:
-        return Card("waits", f"Waits for verification. {hours(due)} left.")
+        return Card("waits", f"Waits for verification, with {hours(due)} left.")
     return Card("failed", "The breach is not verified yet, and the deadline has passed.")
 
 
@@ -142,9 +146,7 @@ def called_card(response: TierResponse, end: float) -> Card:
     call = response.latest
     if call.is_local:
         is_sent = call.answers.get(UKRAINE, False)
-        sentences = [
-            _local_action(response, end) if is_sent else "Ukraine does not take the agreed local action."
-        ]
+        sentences = [_local_action(response, end) if is_sent else "Ukraine does not take local action."]
     else:
         is_sent, sentences = bool(call.responding or response.arrivals), [tally(call)]
         if is_sent and end == math.inf:
@@ -171,9 +173,9 @@ def called_card(response: TierResponse, end: float) -> Card:
 
 def _local_action(response: TierResponse, end: float) -> str:
     if end == math.inf:
-        return "Ukraine acts as agreed." if response.arrivals else "Ukraine prepares to act."
+        return "Ukraine takes local action." if response.arrivals else "Ukraine prepares to act."
     if response.share(end):
-        return "Ukraine acted as agreed."
+        return "Ukraine took local action."
     return "Ukraine agrees to act." if response.opened > end else "Ukraine was still preparing to act."
 
 

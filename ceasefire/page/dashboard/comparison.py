@@ -31,7 +31,7 @@ def example_heading(model: VisitorModel) -> str:
 def _differing_endings(model: VisitorModel) -> str:
     """Return a sentence on how often the visitor's settings change the ending; empty if that is not precomputed."""
     is_opening_assumed = model.opening.get(RELIABILITY, ASSUMED_RELIABILITY) == ASSUMED_RELIABILITY
-    if model.departures() or departures_from_plan(model.opening) or not is_opening_assumed:
+    if not model.has_curves() or departures_from_plan(model.opening) or not is_opening_assumed:
         return ""
     if any(row.time for row in model.own_timeline().changes):
         return "Reset applies your settings from day 0."

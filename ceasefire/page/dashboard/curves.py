@@ -24,11 +24,14 @@ class Level(NamedTuple):
     high: float
 
 
-def stance_settings(stance: str, initial: str = ASSUMED_STANCE) -> dict[str, Value]:
-    """Return the settings that equal a press of a stance's button on day 0, which fixes any but the initial stance."""
-    if stance == initial:
-        return {}
-    return {"schedule.stance.day": 0, "schedule.stance.us.stance": stance}
+def kept_stance_settings(stance: str | None) -> dict[str, Value]:
+    """Return the settings with which the United States keeps a stance from day 0; none for None."""
+    return {"schedule.stance.day": 0, "schedule.stance.us.stance": stance} if stance else {}
+
+
+def stance_settings(stance: str) -> dict[str, Value]:
+    """Return the settings of a stance's curves. The assumed stance changes at random, and any other is kept."""
+    return kept_stance_settings(None if stance == ASSUMED_STANCE else stance)
 
 
 @cache

@@ -53,10 +53,12 @@ def _decision(tier: Tier, world: World) -> str:
         return "nobody responds"
     if len(states) == 1:
         name = "the US" if states == [world.usa] else tables.states()[states[0]].name
-        return f"{name} acts" if rule == "automatic" else f"{name} decides"
+        if rule != "automatic":
+            return f"{name} decides"
+        return f"{name} acts" if states == [world.ukraine_state] else f"{name} is committed in advance"
     subject = counted(len(states), "state" if world.ukraine_state in states else "partner")
     if rule == "automatic":
-        return f"{subject} act automatically"
+        return f"{subject} are committed in advance"  # each may still decline
     if rule == "quorum":
         return f"{subject} decide together"
     return f"{subject} each decide"

@@ -14,9 +14,18 @@ from ceasefire.page.dashboard.model import MODEL_LOCK
 from ceasefire.page.dashboard.side_menu import MENU, press
 from ceasefire.page.dashboard.visitor import VisitorModel
 
-_WATCH_ATTACK = (
-    "document.querySelector('.jumps button').click(); document.querySelector('.jumps').scrollIntoView()"
-)
+# The page scrolls under the pointer, which then rests on a tile that nobody has pointed at.
+_WATCH_ATTACK = """
+    const [jumps, { classList }] = [document.querySelector('.jumps'), document.body];
+    const moved = ({ x, y }) => {
+      if (Math.hypot(x - event.x, y - event.y) < 20) return;
+      classList.remove('pointer-rests');
+      removeEventListener('pointermove', moved);
+    };
+    classList.add('pointer-rests');
+    addEventListener('pointermove', moved);
+    jumps.querySelector('button').click();
+    jumps.scrollIntoView();"""
 _NO_ATTACK = "No major attack lies ahead in this run."
 
 

@@ -15,8 +15,8 @@ from ceasefire.page.dashboard.curves import (
     ASSUMED_STANCE,
     Level,
     curve,
+    kept_stance_settings,
     level_at,
-    stance_settings,
     ukraine_alone,
 )
 from ceasefire.page.dashboard.visitor import RELIABILITY, VisitorModel
@@ -66,7 +66,7 @@ def odds(model: VisitorModel) -> str:
     if address := ask_address(model):
         return f"""<p class="odds-elsewhere"><b>The odds for your settings are not precomputed.</b>
             <a href="{escape(address)}" target="_blank">Get them in Ask</a>.</p>"""
-    if model.departures():
+    if not model.has_curves():
         return f"""<div class="odds-command"><p><b>The odds for your settings are not precomputed.</b> This command
             computes survival; add <code>--quantity major_attacks</code> or <code>--quantity war_risk</code> for the
             others.</p><pre translate="no">{escape(sweep_command(model))}</pre></div>"""
@@ -143,15 +143,15 @@ def _description(chart: Chart, stance: str, alone: float, assumed: float) -> str
 
 
 def ask_address(model: VisitorModel) -> str:
-    """Return the web app's address for the odds of another framework or incentive; empty for any other departure."""
+    """Return the web app's address for the odds of another framework, incentive or stance; otherwise nothing."""
     departures, reliability = model.departures(), model.shown_reliability()
     is_named = all(isinstance(value, str) for value in departures.values())
-    if not departures or not is_named or departures.keys() - {"framework", "violator"}:
+    if model.has_curves() or not is_named or departures.keys() - {"framework", "violator"}:
         return ""
     framework = stored_framework(departures.pop("framework", PLAN))
     if framework not in shipped():
         return ""
-    settings = departures | stance_settings(model.shown_stance(), model.initial_stance)
+    settings = departures | kept_stance_settings(model.kept_stance)
     if reliability != ASSUMED_RELIABILITY:
         settings[RELIABILITY] = reliability
     question = json.dumps({"framework": framework, "settings": settings}, separators=(",", ":"))
@@ -167,7 +167,7 @@ def sweep_command(model: VisitorModel) -> str:
             words += [f"--{option}", str(settings.pop(option))]
     if settings.pop("fixed_parameters", False):
         words.append("--fixed-parameters")
-    settings |= stance_settings(model.shown_stance(), model.initial_stance)
+    settings |= kept_stance_settings(model.kept_stance)
     return shell_join([*words, *as_options("--set", _by_setting(settings))])
 
 

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from agents.doing import Activity, Snapshot
 from analysis.one_run.account import blockage
 from analysis.wording.places import at
-from ceasefire.page.dashboard.breach import open_breaches
+from ceasefire.page.dashboard.breach import hours, open_breaches
 from ceasefire.page.dashboard.model import history_of
 from environment.data import tables
 from environment.model import CeasefireModel
@@ -143,5 +143,5 @@ def response_text(activity: Activity, now: float) -> str:
     if activity.strength is not None:
         progress = f" It has delivered {activity.strength:.1f} points of strength."
     elif activity.until is not None:
-        progress = f" Its response is due in {activity.until - now:.0f} h."
+        progress = f" Its response is due in {hours(activity.until - now)}."
     return f"<br><b>Tier {activity.tier}, {occasion}.</b> {activity.why}{progress}"

@@ -8,11 +8,12 @@ from collections.abc import Callable, Mapping
 from typing import Any, ClassVar
 from weakref import WeakKeyDictionary
 
-from ceasefire.page.dashboard.curves import stance_settings
+from ceasefire.page.dashboard.curves import kept_stance_settings
 from ceasefire.page.dashboard.model import MODEL_LOCK, DashboardModel
 from ceasefire.page.dashboard.timeline import Timeline, run_to_timeline
 from environment.engine import what_ifs
 from environment.frameworks.names import PLAN
+from environment.log import STANCES
 from environment.model import CeasefireModel
 from environment.parameters import defaults
 from experiments.settings.plain_names import CALIBRATED, plain_framework
@@ -55,7 +56,7 @@ class VisitorModel(DashboardModel):
     Parameters
     ----------
     kept_stance : str, optional
-        A stance that the United States keeps from day 0, in place of its initial one.
+        A stance that the United States keeps from day 0. Without one, its initial stance changes at random.
     **given
         The arguments of a `CeasefireModel`.
 
@@ -75,16 +76,15 @@ class VisitorModel(DashboardModel):
     failure = ""
 
     def __init__(self, kept_stance: str | None = None, **given: Any) -> None:
-        schedule = stance_settings(kept_stance, given.get(INITIAL_STANCE, "")) if kept_stance else {}
-        arguments: dict[str, Any] = given | schedule
+        arguments: dict[str, Any] = given | kept_stance_settings(kept_stance)
         super().__init__(**arguments)
-        self.given, self._first_kept_stance = given, kept_stance if schedule else None
+        self.given, self._first_kept_stance = given, kept_stance
         self.chosen: dict[str, Any] = {}
 
     def after_choice(self, key: str, value: Any) -> VisitorModel:
         """Return the model with another reliability or kept stance from now on. Before the first step, it is a new one.
 
-        A kept stance of None stands for the initial stance.
+        A kept stance of None lets the initial stance change at random or, unless `can_change_stance`, keeps it.
         """
         with MODEL_LOCK:
             if not self.time:
@@ -94,20 +94,25 @@ class VisitorModel(DashboardModel):
             elif key == RELIABILITY:
                 self.reliability = value
             else:
+                value = value or (None if self.can_change_stance() else self.initial_stance)
                 self._keep_stance(value)
             self.chosen[key] = value
             return self
 
     def _restarted(self, choices: Mapping[str, Any]) -> VisitorModel:
-        return type(self)(**{**self.given, KEPT_STANCE: self._first_kept_stance, **choices})
+        return type(self)(**{**self.choices(), **choices})
+
+    def choices(self) -> dict[str, Any]:
+        """Return the arguments of a new run that starts with the visitor's latest choices."""
+        return {**self.given, KEPT_STANCE: self._first_kept_stance, **self.chosen}
 
     def _keep_stance(self, stance: str | None) -> None:
         """Queue a lasting stance, even one that the United States has by chance, which an assignment would ignore."""
-        assignments, kept = self.assignments, stance or self.initial_stance
-        assignments.set_stance(kept)  # refuses a state that has withdrawn
+        assignments = self.assignments
+        assignments.set_stance(stance or self.initial_stance)  # refuses a state that has withdrawn
         assignments.queued = [each for each in assignments.queued if each.kind != what_ifs.STANCE]
-        if kept != (self._fixed_stance() or self.initial_stance):
-            assignments.queued.append(what_ifs.Change(0, what_ifs.STANCE, (self.world.usa,), kept))
+        if stance and stance != self._fixed_stance():
+            assignments.queued.append(what_ifs.Change(0, what_ifs.STANCE, (self.world.usa,), stance))
 
     def _fixed_stance(self) -> object:
         """Return the stance that the visitor's choices have fixed so far, or None if it still changes at random."""
@@ -119,18 +124,35 @@ class VisitorModel(DashboardModel):
         """The stance of the United States before any choice of the visitor."""
         return str(self.world.values[INITIAL_STANCE])
 
-    def would_keep(self, stance: str) -> bool:
-        """Return whether the choice of a stance fixes it. A run cannot go back to random changes once it has begun."""
-        return stance != self.initial_stance or bool(self.time and self.running and self._fixed_stance())
+    @property
+    def kept_stance(self) -> str | None:
+        """The stance that the visitor has chosen to keep, if any."""
+        stance: str | None = self.choices()[KEPT_STANCE]
+        return stance
+
+    def can_change_stance(self) -> bool:
+        """Return whether random changes of stance can be chosen. A run with a kept stance cannot go back."""
+        return not (self.time and self.running and self._fixed_stance())
+
+    def stance_options(self) -> list[tuple[str, str | None]]:
+        """Return the label and the kept stance of each choice that the visitor has now."""
+        options: list[tuple[str, str | None]] = []
+        for stance in STANCES:
+            is_initial = stance == self.initial_stance
+            if is_initial and self.can_change_stance():
+                options.append((f"US starts {stance}", None))
+            if not is_initial or not self.can_change_stance() or stance == self.kept_stance:
+                options.append((f"US stays {stance}", stance))
+        return options
 
     def shown_reliability(self) -> float:
         """Return the reliability that the visitor has set, whatever has happened in the run since."""
-        reliability = (self.given | self.chosen).get(RELIABILITY)
+        reliability = self.choices().get(RELIABILITY)
         return float(reliability if isinstance(reliability, int | float) else self.reliability)
 
     def shown_stance(self) -> str:
         """Return the US stance that the visitor has set, whatever has happened in the run since."""
-        return str(self.chosen.get(KEPT_STANCE, self._first_kept_stance) or self.initial_stance)
+        return str(self.kept_stance or self.initial_stance)
 
     def attempt(self, advance: Callable[[], object]) -> None:
         """Call a function that advances the run. If a user's agent raises, stop the run and note the `failure`."""
@@ -147,6 +169,10 @@ class VisitorModel(DashboardModel):
     def departures(self) -> dict[str, Any]:
         """Return the arguments of this model under which the plan's curves do not apply."""
         return departures_from_plan(self.given)
+
+    def has_curves(self) -> bool:
+        """Return whether the plan's curves apply. None is precomputed for an initial stance that is kept."""
+        return not self.departures() and self.kept_stance != self.initial_stance
 
     def opening_timeline(self) -> Timeline:
         """Return the timeline of the opening settings with this model's random numbers."""
@@ -165,7 +191,7 @@ class VisitorModel(DashboardModel):
         changes = [*self.assignments.scheduled, *self.assignments.queued], dict(self.chosen)
         is_next = self._is_changed_after_ending
         if self not in _OWN_TIMELINES or _OWN_TIMELINES[self][0] != (changes, is_next):
-            ahead = self._restarted(self.chosen) if is_next else copy.deepcopy(self)
+            ahead = self._restarted({}) if is_next else copy.deepcopy(self)
             _OWN_TIMELINES[self] = (changes, is_next), run_to_timeline(ahead)
         return _OWN_TIMELINES[self][1]
 
