@@ -15,18 +15,19 @@ export const same = (a, b) => canonical(a) === canonical(b);
 /** Return the name of a key's field in the form. */
 export const fieldName = (key) => (key === field(key) ? "" : `Step ${TIERS.indexOf(key.split(".")[0]) + 1}: `) + form.names[field(key)];
 
-/** Return the plan with one value changed, and with other values moved as far as a valid framework requires. */
+/** Return the plan with one value changed, and with other values moved as far as a valid framework requires. A removed step is left alone. */
 export function changed(plan, key, value) {
   const next = { ...plan, [key]: same(value, PLAN[key]) ? PLAN[key] : value };
   const [step, edge] = [TIERS.indexOf(key.split(".")[0]), HOURS.indexOf(field(key))];
-  TIERS.forEach((tier, k) => {
+  let earliest = [0, 0];
+  TIERS.slice(0, next.steps).forEach((tier, k) => {
     if (next[`${tier}.decision`] === "lead" && !next[`${tier}.called`].includes("usa")) next[`${tier}.decision`] = "each";
-    if (edge < 0) return;
-    HOURS.forEach((name, e) => { // hours may not run backwards, within a step or from one step to the next
-      const other = `${tier}.${name}`;
-      if (k >= step && e >= edge) next[other] = Math.max(next[other], value);
-      if (k <= step && e <= edge) next[other] = Math.min(next[other], value);
-    });
+    const keys = HOURS.map((name) => `${tier}.${name}`);
+    // Hours may not run backwards, within a step or from one step to the next. Earlier ones give way to a chosen hour.
+    if (k <= step && step < next.steps) for (const each of keys.slice(0, edge + 1)) next[each] = Math.min(next[each], value);
+    const opens = Math.max(next[keys[0]], earliest[0]);
+    earliest = [opens, Math.max(next[keys[1]], earliest[1], opens)];
+    keys.forEach((each, e) => { next[each] = earliest[e]; });
   });
   return next;
 }
