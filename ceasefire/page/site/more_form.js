@@ -102,7 +102,7 @@ function variedFields(known, own, vary, changed) {
   const among = () => currentSettings(known, own).filter(isNumeric).map((spec) => ({ ...spec, main: spec.key in FIRST_VALUES }));
   const values = make("div", { className: "fields" });
   function drawValues() {
-    const { scale, typedIn, min, max, range, unit, description = "" } = among().find(({ key }) => key === vary.setting) ?? {};
+    const { scale, typedIn, min, max, range, unit, value: usual, description = "" } = among().find(({ key }) => key === vary.setting) ?? {};
     const hasUsualRange = range?.[0] < range?.[1] || (min === 0 && max === 1);
     const ends = Array.isArray(vary.within) ? vary.within.join("..") : vary.within;
     const input = make("input", {
@@ -111,7 +111,7 @@ function variedFields(known, own, vary, changed) {
       placeholder: hasUsualRange ? "the usual range" : "",
     });
     input.onchange = () => {
-      const typed = typedValues(input, { scale, min, max, most: known.most_values, isSize: isHeadcount(unit) });
+      const typed = typedValues(input, { scale, min, max, unit: typedIn, usual, most: known.most_values, isSize: isHeadcount(unit) });
       if (!input.validity.valid) return;
       Object.assign(vary, { within: undefined, values: undefined }, typed);
       changed();
@@ -134,7 +134,7 @@ function targetFields(known, vary, quantity, changed) {
     if (goal === "matches") return labelled("Framework to match", select(Object.entries(known.frameworks), vary.matches, (name) => { vary.matches = name; changed(); }));
     const input = make("input", { value: typedText(vary[goal], quantity.scale), required: true });
     input.onchange = () => {
-      const typed = typedNumber(input, quantity);
+      const typed = typedNumber(input, { ...quantity, usual: FIRST_LEVELS[quantity.key] });
       if (!input.validity.valid) return;
       vary[goal] = typed;
       changed();

@@ -1,5 +1,8 @@
 // Read typed numbers. The fields are text fields, because <input type="number"> silently drops characters: "0,5" can become 5.
 
+import { $ } from "./dom.js";
+
+const SMALL_SHARE = 0.05; // a setting whose usual value is below this is plausibly below 1%
 const NUMBER = /^[+-]?(\d+[.,]?\d*|[.,]\d+)(e[+-]?\d+)?$/i;
 const RANGE = /\d\s*(\.\.+|[-–—…:]|to)\s*-?[.,]?\d/;
 const ENDS = /^(.*?[^\se.])\s*(?:\.\.+|[-–—…]|to)\s*(-?[.,]?\d.*)$/;
@@ -15,8 +18,17 @@ export const isHeadcount = (unit) => ["troops", "soldiers"].includes(unit);
 /** Remove the rounding error of a change of units. */
 const tidy = (number, digits = 12) => Number(number.toPrecision(digits));
 
+/** Return a limit with its unit. One that is not round in that unit is rounded towards the allowed values by `round`. */
+function limitText(limit, { scale = 1, unit = "" }, round) {
+  const exact = tidy(limit * scale);
+  const step = 10 ** (Math.floor(Math.log10(Math.abs(exact))) - 1);
+  const number = scale === 1 || exact === tidy(exact, 6) ? exact : tidy(round(exact / step) * step);
+  return `${number} ${number === 1 ? unit.replace(/^(hour|day|year)s/, "$1") : unit}`.replace(" %", "%").trim();
+}
+
 /** Return the number in a text, which may have a decimal comma, or throw an error that says what to type. */
-function parsed(text, { min = null, max = null, isWhole = false, isSize = false, scale = 1 }) {
+function parsed(text, allowed) {
+  const { min = null, max = null, isWhole = false, isSize = false, scale = 1 } = allowed;
   if (THOUSANDS.test(text)) throw new Error(`“${text}” is ambiguous. Type ${text.replace(",", "")} or ${text.replace(",", ".")}.`);
   const number = NUMBER.test(text) ? Number(text.replace(",", ".")) : NaN;
   if (!Number.isFinite(number)) {
@@ -25,8 +37,8 @@ function parsed(text, { min = null, max = null, isWhole = false, isSize = false,
   const isInThousands = isSize && number > 0 && number <= max / 1000 && 1000 * number >= min;
   if (isInThousands) throw new Error(`“${text}” is too few soldiers. Did you mean ${tidy(1000 * number)}?`);
   if (isWhole && !Number.isInteger(number)) throw new Error(`“${text}” is not a whole number.`);
-  if (min !== null && tidy(number / scale) < min) throw new Error(`“${text}” is below the minimum of ${typedText(min, scale, 4)}.`);
-  if (max !== null && tidy(number / scale) > max) throw new Error(`“${text}” is above the maximum of ${typedText(max, scale, 4)}.`);
+  if (min !== null && tidy(number / scale) < min) throw new Error(`“${text}” is below the minimum of ${limitText(min, allowed, Math.ceil)}.`);
+  if (max !== null && tidy(number / scale) > max) throw new Error(`“${text}” is above the maximum of ${limitText(max, allowed, Math.floor)}.`);
   return tidy(number / scale);
 }
 
@@ -38,7 +50,7 @@ function numberOrRange(text, allowed) {
   const [low, high] = ends.slice(1).map((end) => parsed(end, allowed));
   if (low >= high) throw new Error(`“${text}” is not a range. Type the smaller number first.`);
   const bound = [low, high].find((end) => end === allowed.min || end === allowed.max);
-  if (bound !== undefined) throw new Error(`A range cannot end at ${typedText(bound, allowed.scale)}, because one value in twenty lies beyond each of its ends.`);
+  if (bound !== undefined) throw new Error(`A range cannot end at ${limitText(bound, allowed, Math.round)}, because one value in twenty lies beyond each of its ends.`);
   return `${low}..${high}`;
 }
 
@@ -61,6 +73,17 @@ function endsOrList(text, allowed) {
 /** Return a text with digits in place of abbreviations such as "600k". */
 const inFull = (text) => text.replace(ABBREVIATED, (_, number, unit) => tidy(number * (/^m/i.test(unit) ? 1e6 : 1e3)));
 
+/** Throw a question if percentages, which `found` holds as shares, look like shares themselves: 0.2 for 20%. */
+function refuseFractions(found, { max, usual }) {
+  const isRange = !found.values;
+  const typed = (found.values ?? String(found.within ?? found).split("..")).map((share) => tidy(100 * share));
+  const largest = Math.max(...typed.map(Math.abs));
+  const isUsuallySmall = usual > 0 && usual < SMALL_SHARE;
+  if (isUsuallySmall || largest === 0 || largest > Math.min(1, max ?? 1)) return;
+  const inPercent = (factor) => typed.map((each) => `${tidy(factor * each)}%`).join(isRange ? " to " : ", ");
+  throw new Error($("#fractions-meant").content.textContent.replace("{meant}", inPercent(100)).replace("{typed}", inPercent(1)));
+}
+
 export const typedNumber = (input, allowed) => typed(input, allowed, numberOrRange);
 export const typedValues = (input, allowed) => typed(input, allowed, endsOrList);
 
@@ -69,7 +92,9 @@ function typed(input, allowed, read) {
   const text = (allowed.scale === 100 ? input.value.replaceAll("%", "") : input.value).trim().replaceAll("−", "-");
   input.setCustomValidity("");
   try {
-    return text ? read(allowed.isSize ? inFull(text) : text, allowed) : null;
+    const found = text ? read(allowed.isSize ? inFull(text) : text, allowed) : null;
+    if (found && allowed.scale === 100 && !input.value.includes("%")) refuseFractions(found, allowed);
+    return found;
   } catch (error) {
     input.setCustomValidity(error.message);
     input.reportValidity();

@@ -51,10 +51,11 @@ export function field(spec, choice, { changed, ranges = false, typedIn, hint, sc
   const facts = [plainKey, unit, value !== null && `default ${plainValue}`, range && `evidence ${range.join(" to ")}`, spec.meaning.replace(", or FILE.py:CLASS", "")];
   const item = labelled(title(spec, typedIn), input, hint ?? facts.filter(Boolean).join(" · "));
   item.lastChild.title = scale === 1 ? `${source}. Allowed: ${allowed}` : source;
+  const shownUnit = typedIn ?? (spec.display_unit.startsWith("%") ? "" : spec.display_unit); // shares are typed as such
   const mark = () => item.classList.toggle("changed", key in choice.settings);
   input.onchange = () => {
     const typed = choices.length ? choices.find((each) => String(each) === input.value)
-      : typedNumber(input, { min, max, scale, ranges, isWhole: allowed.startsWith("a whole"), isSize: isHeadcount(unit) });
+      : typedNumber(input, { min, max, scale, ranges, unit: shownUnit, usual: value, isWhole: allowed.startsWith("a whole"), isSize: isHeadcount(unit) });
     if (!input.validity.valid) return;
     input.value = text(typed ?? usual);
     if ((typed ?? usual) === usual) delete choice.settings[key];
