@@ -114,7 +114,7 @@ def scatter_layout(dots: Sequence[Stored], width: int) -> dict[str, Any]:
         return round(BOTTOM - (BOTTOM - TOP) * (percent - floor) / (100 - floor), 1)
 
     # Labels are placed from the bottom up, so that crowded ones move into the free space at the top.
-    ordered = sorted(dots, key=lambda dot: (round(20 * dot["holds"][0]), not dot["main"], -dot["war"][0]))
+    ordered = sorted(dots, key=lambda dot: dot["holds"][0])
     points = [(x(100 * dot["war"][0]), y(100 * dot["holds"][0])) for dot in ordered]
     placed = labels.place(points, [dot["label"] for dot in ordered], (LEFT, TOP), (width, BOTTOM))
     return {

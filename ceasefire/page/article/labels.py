@@ -7,8 +7,10 @@ import math
 from collections.abc import Sequence
 from typing import NamedTuple
 
-LINE, LETTER, DOT = 18, 7.4, 7
+LINE, LETTER, DOT = 18, 7.4, 6
 """Height of a line of text, a generous mean width of a letter, and the radius kept free around a dot."""
+SINKING = 0.3
+"""How much a label prefers a lower place to a nearer one. Below 1, it stays beside its dot."""
 
 type Point = tuple[float, float]
 
@@ -39,27 +41,41 @@ def spread(heights: Sequence[float]) -> list[float]:
 
 
 def place(points: Sequence[Point], texts: Sequence[str], corner: Point, opposite: Point) -> list[Label]:
-    """Give each point, in turn, the nearest label between two corners that avoids dots, labels and leader lines."""
+    """Give each point a near label between two corners that avoids dots, labels and leader lines.
+
+    The points must come from the bottom up. Their labels keep that order, so each stays low to leave room for the next.
+    """
     labels: list[Label] = []
     leaders: list[Point] = []
 
-    def cost(point: Point, label: Label) -> float:
+    def faults(point: Point, label: Label) -> int:
         left, right = sorted((label.x, label.x + label.width))
         outside = left < corner[0] or right > opposite[0] or not corner[1] < label.y < opposite[1]
         hidden = sum(map(label.overlaps, labels)) + sum(label.covers(*each, DOT, DOT) for each in points)
+        is_out_of_order = bool(labels) and label.y > labels[-1].y
         crossed = any(label.covers(*each) for each in leaders)
         crosses = any(other.covers(*each) for each in _leader(point, label) for other in labels)
-        distance = math.dist(point, label[:2]) + abs(label.y - point[1]) / 2
-        return 1000 * (outside + hidden) + 200 * (crossed + crosses) + distance
+        return 5 * (outside + hidden + is_out_of_order) + crossed + crosses
 
-    for (x, y), text in zip(points, texts, strict=True):
-        candidates = (
-            Label(x + side * gap, y + step * LINE / 3, side * LETTER * len(text))
-            for side, gap, step in itertools.product((1, -1), (12, 4, 28, -8, -20), range(-18, 19))
-        )
-        labels.append(min((cost((x, y), each), -each.width, each) for each in candidates)[-1])
-        leaders += _leader((x, y), labels[-1])
+    for point, text in zip(points, texts, strict=True):
+        rated = {}
+        for label in _candidates(point, text):
+            rated[label] = faults(point, label)
+            if not rated[label]:
+                break
+        labels.append(min(rated, key=rated.__getitem__))
+        leaders += _leader(point, labels[-1])
     return labels
+
+
+def _candidates(point: Point, text: str) -> list[Label]:
+    """Return the places for a point's label, with the preferred ones first."""
+    x, y = point
+    labels = (
+        Label(x + side * gap, y + rise, side * LETTER * len(text))
+        for side, gap, rise in itertools.product((1, -1), (12, 4, 28, -8, -20), range(-6 * LINE, LINE + 1))
+    )
+    return sorted(labels, key=lambda label: math.dist(point, label[:2]) + (y - label.y) * SINKING)
 
 
 def _leader(point: Point, label: Label) -> list[Point]:
