@@ -21,6 +21,7 @@ from ceasefire.page.article.first_section import ARM_LABELS, DAYS, USUAL, headli
 from ceasefire.page.article.sweeps import assumptions, deterrence_curves, reliability_curve
 from ceasefire.page.ask.controls import CONTROLS, HINTS
 from ceasefire.page.ask.screen import screen_data
+from ceasefire.page.finding_links import linked_findings, with_links_to_sections
 from ceasefire.page.replay.map import front_line as front_line
 from ceasefire.page.theme import style_sheet
 from ceasefire.page.tools.design_form import design_form
@@ -146,6 +147,7 @@ def _render(
         reliability=reliability_curve(ESTIMATES),
         survival=explainer.survival_chart(position),
         found=findings(ESTIMATES),
+        linked=linked_findings(),
         typeset=typeset,
         normal_95=NORMAL_95,
         deterrence=deterrence_curves(ESTIMATES),
@@ -217,7 +219,7 @@ def _findings_html() -> str:
 @cache
 def findings_page() -> str:
     """Return both pages of findings as one HTML page with embedded figures and tables."""
-    body = _findings_html()
+    body = with_links_to_sections(_findings_html())
     body = re.sub(
         r'<img src="([^"]+\.png)"',
         lambda found: f'<img src="{_data_address("image/png", (FINDINGS / found[1]).read_bytes())}"',
