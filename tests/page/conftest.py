@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 
 def shrink_export(patch: pytest.MonkeyPatch) -> None:
-    """Limit an export to four replays and two guarantees, and to the exercise's first seed and that of a firm Russia."""
+    """Limit an export to four replays, two guarantees, and the exercise's first seed and that of a firm Russia."""
     paths = precomputed._paths
     patch.setattr("ceasefire.page.export.STORIES", 4)
     patch.setattr("ceasefire.page.export.GUARANTEES", ("multi-tier", "snapback"))

@@ -226,21 +226,44 @@ def test_the_values_to_vary_are_two_ends_or_a_list(more):
         "20–70 %": {"within": "0.2..0.7"},
         "90,20,50": {"values": [0.2, 0.5, 0.9]},
         "030,090": {"values": [0.3, 0.9]},
+        "0.2%, 0.8%": {"values": [0.002, 0.008]},
         "0,5; 10": {"values": [0.005, 0.1]},
     }.items():
         field.fill(text)
         field.blur()
         assert in_address(more.url, "vary") == {"setting": "reliability", **expected}
+    address, requests = more.url, []
+    more.on("request", lambda request: requests.append(request.url))
     for text, reason in {
         "50": "two ends",
         "1 2 3 4 5 6 7 8": "2 to 7",
-        "5, 120": "maximum of 100",
+        "5, 120": "maximum of 100%.",
+        "20, 5o, 80": "not a number",
+        "0.2, 0.8": "Did you mean 20%, 80%? If so, type that. Otherwise, type 0.2%, 0.8%.",
+        "0 to 1": "Did you mean 0% to 100%?",
         "50,1,000": "Type 1000,",
         "100,1,825": "Type 1825,",
     }.items():
         field.fill(text)
         field.press("Enter")
-        assert reason in more.inner_text("#more-status")
+        assert reason in more.inner_text("#more-refusal") and more.url == address
+    assert not [url for url in requests if "/api/ask" in url]
+
+
+def test_a_limit_is_round_and_only_a_setting_that_is_usually_small_takes_a_fraction(more):
+    def refusal(field, text):
+        field.fill(text)
+        field.blur()
+        return field.evaluate("(input) => input.validationMessage")
+
+    period = more.get_by_label("Simulated period, in years")
+    assert refusal(period, "20") == "“20” is above the maximum of 10 years."
+    assert not refusal(period, "10")
+    for key, is_queried in {"reliability.usa": True, "war.per_exchange": False}.items():
+        more.get_by_label("Search all settings").fill(key)
+        assert (
+            "mean 50%?" in refusal(more.locator("#more-settings .fields input").first, "0.5")
+        ) == is_queried
 
 
 @pytest.mark.long
@@ -311,7 +334,7 @@ def test_a_what_if_is_provisional_at_first_and_ends_with_a_memo(more):
     setting(more, "participation Germany").select_option("no")
     setting(more, "partners' reliability").fill("70 to 20")
     more.click("#simulate")
-    assert "smaller number first" in more.inner_text("#more-status")
+    assert "smaller number first" in more.inner_text("#more-refusal")
     more.get_by_label("Partners' reliability, in").fill("20–70 %")
     more.check("[name=arrival_hours][value='18']")
     more.click("#simulate")

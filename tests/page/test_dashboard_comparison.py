@@ -80,7 +80,7 @@ def test_both_timelines_mark_the_day_that_is_played():
     [
         ("plan", "Ukraine acts; 35 partners each decide; the US decides"),
         ("collective-defence", "Ukraine acts; 36 partners decide together"),
-        ("delegated-command", "Ukraine acts; 35 partners act automatically; the US decides"),
+        ("delegated-command", "Ukraine acts; 35 partners are committed in advance; the US decides"),
     ],
 )
 def test_the_introduction_says_who_decides(framework, steps):

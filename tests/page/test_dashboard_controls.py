@@ -10,6 +10,7 @@ import pytest
 
 from agents.russia import Russia
 from ceasefire.page.dashboard.comparison import timelines
+from ceasefire.page.dashboard.odds import ask_address, odds
 from ceasefire.page.dashboard.timeline import run_to_timeline
 from ceasefire.page.dashboard.visitor import KEPT_STANCE, RELIABILITY
 from ceasefire.page.mesa import CONTROLS, OPENING
@@ -84,6 +85,18 @@ def test_going_back_to_the_opening_controls_gives_the_opening_run():
 
 
 @pytest.mark.slow
+def test_reset_keeps_an_initial_stance_that_was_fixed_and_its_odds_are_not_those_of_the_curves():
+    with visited() as visit:
+        for label in ("US stays committed", "Step", "US stays conditional", "Reset"):
+            visit.press(label)
+        assert shown_stance(visit) == "US stays conditional"
+        assert visit.model.own_timeline() == run_to_timeline(model_of_the_controls(visit))
+        assert "of 100" not in odds(visit.model) and "conditional" in ask_address(visit.model)
+        visit.press("US starts conditional")
+        assert "of 100" in odds(visit.model)
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(6))
 def test_the_label_names_every_setting_under_which_the_run_has_advanced(seed):
     rng, model = random.Random(seed), visitor_model(OPENING | {"replication": seed})
@@ -101,7 +114,7 @@ def test_the_label_names_every_setting_under_which_the_run_has_advanced(seed):
         kept = stance or ("conditional" if stances else None)
         if kept and [kept] != [*stances.values()][-1:]:
             stances[day] = kept
-        assert model.would_keep("conditional") == (min(stances, default=day) < day)
+        assert model.can_change_stance() == (min(stances, default=day) == day)
         model.run_for(4 * 24)
     phrases = [
         f"then {each}% from day {day}" if day else f"At {each}%" for day, each in reliabilities.items()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from base64 import b64decode
 
 import pytest
 
@@ -11,8 +12,10 @@ from ceasefire.page.dashboard import pictures
 from ceasefire.page.dashboard.breach import open_breaches
 from ceasefire.page.dashboard.model import DashboardModel, current_hour
 from ceasefire.page.mesa import OPENING
-from tests.support.browsers import PATIENCE
+from ceasefire.page.tools.negotiation import OPEN_DEAL
+from tests.support.browsers import PATIENCE, open_page
 from tests.support.page_server import running
+from tests.support.shown_talks import replication_with, second_attempt_agrees
 
 PANEL = "from mesa.visualization import make_plot_component\nattacks = make_plot_component('major_attacks')\n"
 LAPTOP, PHONE = 1280, 390
@@ -139,3 +142,73 @@ def test_a_double_click_starts_the_talks_once_and_their_replies_are_text(page, s
         page.locator(".v-app-bar__nav-icon").click()
     button(page, "Step").dblclick()  # here every click counts
     page.locator(".replies", has_text=re.compile("In round 3, Russia .*Ukraine's demand")).wait_for()
+
+
+def choose_framework(page, title):
+    page.locator(".v-select", has_text="Framework").click()
+    page.get_by_role("option", name=title).click()
+
+
+def followed(page, name):
+    """Follow a link that opens a new tab, and return that tab."""
+    with page.context.expect_page() as opened:
+        page.get_by_role("link", name=name).click()
+    opened.value.set_default_timeout(PATIENCE)
+    return opened.value
+
+
+def test_a_kept_stance_survives_reset_and_the_chosen_framework_has_its_words_and_its_talks(page, server):
+    visit(page, server.address)
+    for name in ("US stays committed", "Next event", "US stays conditional"):
+        button(page, name).click()
+    page.get_by_role("link", name="Get them in Ask").wait_for()
+    assert not page.locator(".odds").count()
+    if page.viewport_size["width"] == PHONE:
+        page.locator(".v-app-bar__nav-icon").click()
+    choose_framework(page, "Collective defence")
+    button(page, "Reset").click()
+    page.locator(".tier", has_text="this tier is called at once").wait_for()
+    assert page.inner_text(".settings [aria-pressed=true]") == "US stays conditional"
+    assert "US stays conditional, Collective" in page.locator(".timeline .outcome").last.inner_text()
+    assert "Guarantee: Collective defence" in followed(page, "Watch the talks").inner_text(".subject")
+
+
+def test_both_views_show_the_second_attempt_and_its_deal_opens_the_cease_fire(page, server):
+    run = replication_with("snapback", second_attempt_agrees)
+    open_page(page, f"{server.address}page/#talks={run}")
+    page.get_by_label("Guarantee").select_option("snapback")
+    page.wait_for_selector("#negotiation code:has-text('--framework snapback')")
+    assert page.url.endswith(f"#talks={run}&guarantee=snapback")
+    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    subject, outcome, *_ = page.locator("#negotiation .beside > div > p").all_inner_texts()
+    assert "Snapback" in subject and "attempt 2" in subject
+    deal = followed(page, OPEN_DEAL)
+    assert "Snapback" in deal.inner_text(".terms") and "attempt 2" in deal.inner_text(".terms")
+    deal.close()
+
+    visit(page, f"{server.address}?view=talks&guarantee=snapback&replication={run}")
+    assert [page.inner_text(".subject"), page.inner_text(".status p")] == [subject, outcome]
+    chart = b64decode(page.get_attribute(".negotiation img", "src").partition(",")[2]).decode()
+    assert "concedes most" in page.inner_text(".replies") and "concedes most" not in chart
+
+
+def test_a_pointer_that_the_page_has_scrolled_under_opens_no_tooltip(context, server):
+    page = context.new_page()
+    page.set_default_timeout(PATIENCE)
+    page.set_viewport_size({"width": LAPTOP, "height": 800})
+    visit(page, server.address)
+    watch = page.get_by_role("button", name="Watch a major attack")
+    watch.hover()
+    box = watch.bounding_box()
+    x, y = box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
+    watch.click()
+    page.get_by_text("A major attack at").wait_for()
+    page.locator(".states").evaluate(  # where the tiles come to lie depends on the fonts
+        "(tiles, [x, y]) => { tiles.style = `position: fixed; width: 400px; left: ${x - 50}px; top: ${y - 15}px`; }",
+        [x, y],
+    )
+    page.mouse.move(x + 1, y)
+    page.locator(".states .party:hover").wait_for()
+    assert not page.locator(".tip:visible").count()
+    page.mouse.move(x + 30, y)
+    page.locator(".tip:visible").wait_for()

@@ -69,7 +69,7 @@ def test_the_figures_follow_the_slider_and_are_those_of_the_findings():
 @pytest.mark.parametrize("stance", STANCES)
 def test_the_point_lies_on_the_curve_of_the_chosen_stance(stance):
     model = visitor_model(OPENING)
-    model = model.after_choice(KEPT_STANCE, stance)
+    model = model.after_choice(KEPT_STANCE, None if stance == "conditional" else stance)
     for reliability in np.random.default_rng(1).integers(0, 101, 5) / 100:
         model = model.after_choice(RELIABILITY, float(reliability))
         drawn = odds(model)

@@ -9,6 +9,7 @@ import pytest
 from ceasefire.page.dashboard import pictures
 from ceasefire.page.dashboard.breach import open_breaches
 from ceasefire.page.dashboard.ending import explain_ending
+from ceasefire.page.dashboard.introduction import introduction
 from ceasefire.page.dashboard.model import DashboardModel, fatal_violation
 from environment.model import CeasefireModel
 
@@ -77,3 +78,14 @@ def test_the_sentence_on_help_follows_a_tier_at_which_some_arrived():
             assert fatal_violation(model).case.tiers[int(re.findall(r"At tier (\d)", before)[-1])].arrivals
             before_an_empty_tier += "0 of 36 states responded" in after
     assert before_an_empty_tier
+
+
+@pytest.mark.parametrize("framework", ["ad-hoc", "collective-defence", "delegated-command", "snapback"])
+def test_no_words_presume_the_plan(framework):
+    model = DashboardModel(framework=framework, violator="strongly", days=30, hours_per_step=24)
+    screens = introduction(model)
+    while not model.over:
+        screens += pictures.tiers(model) + pictures.everybody(model)
+        model.run_to_next_event()
+    assert "takes local action" in screens
+    assert not re.findall(r"automatically|as agreed|agreed local|\b0 h\b(?!<)|\b0 hours", screens)

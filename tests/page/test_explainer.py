@@ -121,6 +121,8 @@ def test_the_scatter_plot_agrees_with_the_blocks_and_its_labels_do_not_overlap(a
     for layout in explainer.frameworks_chart(answers["frameworks"])["layouts"].values():
         placed = [label for _, _, label in layout["points"]]
         assert not any(first.overlaps(second) for first, second in combinations(placed, 2))
+        heights = [label.y for _, _, label in sorted(layout["points"], key=lambda each: -each[0]["holds"][0])]
+        assert heights == sorted(heights)
         assert all(0 <= label.x + label.width <= layout["width"] for label in placed)
 
 
@@ -185,5 +187,5 @@ def test_the_article_opens_with_who_chose_its_assumptions_and_whose_count_the_co
     opening, _, article = served_page().partition("</header>")
     assert "language model chose" in opening and "no expert has reviewed" in opening
     assert opening.count("35 states") == opening.count("35 states, which is our own count") == 1
-    assert "41% chance of responding" in opening and ">Findings</a>" in opening
+    assert "41% chance of responding" in opening and "start from a signed cease-fire" in opening
     assert "survival rises without monitors (+1.9 points;" in article

@@ -141,7 +141,7 @@ def test_sharing_offers_a_folders_memo_and_elsewhere_the_page_without_backticks(
     page.click("nav [data-share]")
     assert not page.is_visible("#send")
     assert box_texts(read_memo(downloaded(page, "Download the memo"))) == [exhibit]
-    page.get_by_role("link", name="Findings", exact=True).click()
+    page.get_by_role("link", name="Article", exact=True).click()
     page.click("nav [data-share]")
     assert page.is_visible("#send") and not page.is_visible("#send-memo")
     assert page.inner_text("#sharing code") == "ceasefire app --export FOLDER"

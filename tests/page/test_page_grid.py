@@ -138,7 +138,7 @@ def test_text_in_the_data_stays_text():
 def test_the_findings_have_their_figures_and_no_link_into_the_repository():
     page = findings_page()
     assert "<table>" in page and 'src="data:image/png' in page
-    assert not re.findall(r'(?:href|src)="(?!data:|https:|#)[^"]*', page)
+    assert not re.findall(r'(?:href|src)="(?!data:|https:|#|index\.html)[^"]*', page)
     targets = re.findall(r' id="([^"]+)"', page)
     assert len(targets) == len({*targets}) and {*re.findall(r'href="#([^"]+)"', page)} <= {*targets}
     assert '<h2 id="does-bluffing-pay">' in page, "the second page is included"

@@ -183,7 +183,7 @@ def test_a_typo_or_a_round_trip_in_the_form_leaves_the_question_as_it_was(opener
     values = page.locator("#more-varied .fields input")
     values.fill("20, 80, 9o")
     values.press("Enter")
-    page.wait_for_selector("#more-status .error:has-text('“9o” is not a number')")
+    page.wait_for_selector("#more-refusal .error:has-text('“9o” is not a number')")
     assert fields(page) == question
     reload(page)
     page.wait_for_selector("#more-answer .memo")

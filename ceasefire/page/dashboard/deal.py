@@ -27,13 +27,13 @@ class DealModel(VisitorModel):
 
     talks: ClassVar[ShownTalks]
 
-    def __init__(self, hours_per_step: float) -> None:
+    def __init__(self, **pace: Any) -> None:
         truce = self.talks.course.truces[0]
         super().__init__(
             framework=replace(truce.scenario),  # without the tables that the talks' cease-fires share
             seed=truce.seed,
             replication=self.talks.request.replication,
-            hours_per_step=hours_per_step,
+            **pace,
         )
 
 
