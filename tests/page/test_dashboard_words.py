@@ -82,10 +82,10 @@ def test_the_sentence_on_help_follows_a_tier_at_which_some_arrived():
 
 @pytest.mark.parametrize("framework", ["ad-hoc", "collective-defence", "delegated-command", "snapback"])
 def test_no_words_presume_the_plan(framework):
-    model = DashboardModel(framework=framework, violator="strongly", days=30, hours_per_step=24)
+    model = DashboardModel(framework=framework, violator="strongly", days=60, hours_per_step=24)
     screens = introduction(model)
     while not model.over:
         screens += pictures.tiers(model) + pictures.everybody(model)
         model.run_to_next_event()
-    assert "takes local action" in screens
+    assert re.search("(takes|took) local action", screens)
     assert not re.findall(r"automatically|as agreed|agreed local|\b0 h\b(?!<)|\b0 hours", screens)

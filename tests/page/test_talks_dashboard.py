@@ -14,7 +14,7 @@ from ceasefire.page.dashboard.talks_choice import GUARANTEES, RELIABILITIES, Tal
 from ceasefire.page.tools.negotiation import DEAL_VIEW, OPEN_DEAL, proposals, talks
 from environment.errors import BadInput
 from environment.log import Event
-from experiments.talks.engine import TRUCES, worth_of
+from experiments.talks.engine import TRUCES, course, worth_of
 from experiments.talks.setting import resolve_talks
 from tests.support.browsers import PATIENCE
 from tests.support.dashboard import visited
@@ -83,7 +83,7 @@ def test_both_views_show_the_same_attempt_in_the_same_words(condition, attempt):
 
 def test_one_press_opens_the_cease_fire_that_the_talks_simulated():
     replication = replication_with(GUARANTEE, second_attempt_agrees)
-    [truce, *_] = ceasefire.talks(GUARANTEE, replication=replication, progress=False).course.truces
+    [truce, *_] = course(resolve_talks(GUARANTEE), 1, replication, "compiled").truces
     log, outcomes = TRUCES["compiled"](truce.scenario, truce.seed, replication, True)
     assert outcomes["days_survived"] == truce.days and any(row.event == Event.TIER_OPENED for row in log)
     with visited(f"/?view=talks&guarantee={GUARANTEE}&replication={replication}") as visit:
@@ -115,6 +115,14 @@ def test_an_address_is_refused_if_it_is_invalid_or_would_take_minutes(query, fie
     with pytest.raises(BadInput) as refusal:
         TalksChoice.of_query(dict(parse_qsl(query))).simulated()
     assert refusal.value.field == field
+
+
+def test_the_menu_refuses_a_reliability_that_would_take_minutes_and_keeps_the_talks():
+    with visited(f"/?view=talks&guarantee={GUARANTEE}") as visit:
+        before = visit.model
+        visit.enter("Partners' reliability", 0.8)
+        visit.press("Reset")
+        assert visit.with_class("refusal") and visit.model is before
 
 
 def test_talks_without_a_deal_have_no_cease_fire_to_open():

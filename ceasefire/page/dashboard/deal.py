@@ -20,6 +20,8 @@ from ceasefire.page.tools.shown_talks import ShownTalks
 from environment.errors import BadInput
 
 TITLE = "The cease-fire that followed the deal"
+WITH_WAR = 1.25
+"""The length of the timeline, relative to a cease-fire that fails. Later talks may end the war that follows."""
 
 
 class DealModel(VisitorModel):
@@ -49,11 +51,13 @@ def _terms(talks: ShownTalks) -> str:
     """Return HTML with the guarantee, the deal, and the run of talks from which it comes."""
     request = talks.request
     source = (
-        f"It was agreed in attempt {talks.attempt} of the simulated talks with seed {request.seed} and "
+        f"The deal was agreed in attempt {talks.attempt} of the simulated talks with seed {request.seed} and "
         f"replication {request.replication}. Days count from the start of the cease-fire."
     )
-    deal = f"The deal: {talks.demands.latest_proposal()}. {source}"
-    return f'<p class="subject">{escape(talks.guarantee())}</p><p>{escape(deal)}</p>'
+    terms = "".join(
+        f"<li>{escape(issue)}: <b>{escape(agreed)}</b></li>" for issue, _, agreed in talks.terms()
+    )
+    return f'<p class="subject">{escape(talks.guarantee())}</p><ul>{terms}</ul><p class="quiet">{source}</p>'
 
 
 @solara.component
@@ -62,8 +66,9 @@ def deal(model: DealModel) -> None:
     update_counter.get()
     with MODEL_LOCK:
         timeline, today = model.own_timeline(), current_hour(model) / 24
-    line = draw_timeline(timeline, "Under the deal", timeline.horizon, (), today)
-    axis = draw_axis(timeline.horizon, today, has_avoided=False)
+    days = min(timeline.horizon, WITH_WAR * max(1.0, timeline.last_day))
+    line = draw_timeline(timeline, "Under the deal", days, (), today)
+    axis = draw_axis(days, today, has_avoided=False)
     with solara.Div(classes=["ceasefire", "comparison", "deal"]):
         with solara.Div(classes=["first-screen"]):
             solara.HTML(unsafe_innerHTML=introduction(model, TITLE))

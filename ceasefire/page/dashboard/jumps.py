@@ -20,10 +20,10 @@ _WATCH_ATTACK = """
     const moved = ({ x, y }) => {
       if (Math.hypot(x - event.x, y - event.y) < 20) return;
       classList.remove('pointer-rests');
-      removeEventListener('pointermove', moved);
+      window.removeEventListener('pointermove', moved);
     };
     classList.add('pointer-rests');
-    addEventListener('pointermove', moved);
+    window.addEventListener('pointermove', moved);
     jumps.querySelector('button').click();
     jumps.scrollIntoView();"""
 _NO_ATTACK = "No major attack lies ahead in this run."

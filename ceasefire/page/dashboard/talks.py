@@ -23,6 +23,7 @@ from ceasefire.page.dashboard.side_menu import Menu, press, with_titles
 from ceasefire.page.dashboard.talks_choice import CONTROLS, TalksChoice
 from ceasefire.page.tools.negotiation import DEAL_VIEW, OPEN_DEAL
 from ceasefire.page.tools.shown_talks import TERMS_HEADS
+from environment.model import CeasefireModel
 from environment.talks.packages import PRINCIPALS
 from experiments.talks.course import first_talks
 from experiments.talks.engine import TRUCES
@@ -32,6 +33,9 @@ class WatchedTalks(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
     """The attempt at talks that the web app shows, after its first proposal. It takes the fields of `TalksChoice`."""
 
     is_preview = False  # whether these are the finished talks with which the page opens
+    scenario = (
+        CeasefireModel.scenario
+    )  # none, or Mesa's Reset would pass its own in place of the menu's values
 
     def __init__(self, **values: Any) -> None:
         self.choice = choice = TalksChoice(**values)
