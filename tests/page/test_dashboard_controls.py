@@ -85,7 +85,8 @@ def test_going_back_to_the_opening_controls_gives_the_opening_run():
 
 
 @pytest.mark.slow
-def test_reset_keeps_an_initial_stance_that_was_fixed_and_its_odds_are_not_those_of_the_curves():
+def test_reset_keeps_an_initial_stance_that_was_fixed_and_its_odds_are_not_those_of_the_curves(monkeypatch):
+    monkeypatch.delitem(OPENING, "days")  # the curves are for a year
     with visited() as visit:
         for label in ("US stays committed", "Step", "US stays conditional", "Reset"):
             visit.press(label)

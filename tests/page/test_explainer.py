@@ -172,7 +172,7 @@ def test_both_sides_accept_a_proposal_only_when_the_talks_end_in_agreement(repli
         assert meets_demand == (side in proposal["accepted"])
     published = pd.read_csv(ESTIMATES / "guarantees.csv").query("value == 'plan;firm;1'")
     assert f"{published['agreed'].item():.0%} of first attempts" in found["usual"]
-    (note,) = found["notes"]
+    _, note = found["notes"]
     assert "red lines rule out" in note and "talks.red_lines" not in note
 
 
