@@ -44,7 +44,9 @@ def test_one_jump_shows_all_three_tiers_acting_and_steps_then_take_an_hour():
     model = DashboardModel(**OPENING)
     assert model.run_to_next_attack()
     cards, start = pictures.tiers(model), model.time
-    assert "to a major attack" in cards and "Ukraine acts" in cards and cards.count("send combat forces") == 2
+    assert (
+        "to a major attack" in cards and "Ukraine takes" in cards and cards.count("send combat forces") == 2
+    )
     assert set(choices_on_tiles(model).values()) == set(OPTIONS.values())
     steps = 0
     while "<p>A major attack" in pictures.everybody(model):

@@ -19,10 +19,10 @@ OPENED = event(130, "case_opened", "Russia", case=1, clock=30)
 @pytest.mark.parametrize(
     ("level", "number", "hour", "card"),
     [
-        (5, 1, 110, ("waits", "Waits for verification. 14 hours left.")),
+        (5, 1, 110, ("waits", "Waits for verification, with 14 hours left.")),
         (5, 1, 125, ("failed", "The breach is not verified yet, and the deadline has passed.")),
         (5, 2, 110, ("", "Can be called in 14 hours if the fighting goes on and the breach is verified.")),
-        (5, 2, 130, ("waits", "Waits for verification. 42 hours left.")),
+        (5, 2, 130, ("waits", "Waits for verification, with 42 hours left.")),
         (2, 3, 200, ("", "Only for a major attack.")),
     ],
 )
