@@ -232,6 +232,7 @@ def test_the_values_to_vary_are_two_ends_or_a_list(more):
         field.fill(text)
         field.blur()
         assert in_address(more.url, "vary") == {"setting": "reliability", **expected}
+    assert more.locator("#ask-actions").evaluate("(row) => getComputedStyle(row).position") == "sticky"
     address, requests = more.url, []
     more.on("request", lambda request: requests.append(request.url))
     for text, reason in {
