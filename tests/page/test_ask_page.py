@@ -248,6 +248,8 @@ def test_the_values_to_vary_are_two_ends_or_a_list(more):
         field.fill(text)
         field.press("Enter")
         assert reason in more.inner_text("#more-refusal") and more.url == address
+        box = field.bounding_box()
+        assert box["y"] + box["height"] < more.locator("#more-refusal").bounding_box()["y"]
     assert not [url for url in requests if "/api/ask" in url]
 
 
