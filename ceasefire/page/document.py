@@ -6,7 +6,7 @@ import base64
 import gzip
 import json
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -21,6 +21,7 @@ from ceasefire.page.article.first_section import ARM_LABELS, DAYS, USUAL, headli
 from ceasefire.page.article.sweeps import assumptions, deterrence_curves, reliability_curve
 from ceasefire.page.ask.controls import CONTROLS, HINTS
 from ceasefire.page.ask.screen import screen_data
+from ceasefire.page.finding_links import linked_findings, with_links_to_sections
 from ceasefire.page.replay.map import front_line as front_line
 from ceasefire.page.theme import style_sheet
 from ceasefire.page.tools.design_form import design_form
@@ -30,6 +31,7 @@ from environment.engine.sources import ROOT
 from environment.frameworks import framework as frameworks
 from environment.frameworks.names import PLAN
 from environment.support.formatting import typeset
+from experiments.settings.plain_names import plain_framework
 from experiments.versioning.identity import SELECTABLE, SEMANTICS
 from packaging_support.names import VERSION
 
@@ -145,10 +147,12 @@ def _render(
         reliability=reliability_curve(ESTIMATES),
         survival=explainer.survival_chart(position),
         found=findings(ESTIMATES),
+        linked=linked_findings(),
         typeset=typeset,
         normal_95=NORMAL_95,
         deterrence=deterrence_curves(ESTIMATES),
         compared=explainer.frameworks_chart(answers["frameworks"]),
+        guarantees=_guarantees(answers["frameworks"]),
         arms=ARM_LABELS,
         colours=explainer.COLOURS,
         top=explainer.TOP,
@@ -169,6 +173,12 @@ def _render(
         models=SELECTABLE,
         **values,
     )
+
+
+def _guarantees(names: Iterable[str]) -> dict[str, str]:
+    """Return the titles of built-in frameworks by their plain names, with the plan first."""
+    ordered = sorted(names, key=lambda name: name != PLAN)
+    return {plain_framework(name): frameworks.short_title(frameworks.load(name)) for name in ordered}
 
 
 def _sources() -> list[str]:
@@ -209,7 +219,7 @@ def _findings_html() -> str:
 @cache
 def findings_page() -> str:
     """Return both pages of findings as one HTML page with embedded figures and tables."""
-    body = _findings_html()
+    body = with_links_to_sections(_findings_html())
     body = re.sub(
         r'<img src="([^"]+\.png)"',
         lambda found: f'<img src="{_data_address("image/png", (FINDINGS / found[1]).read_bytes())}"',

@@ -15,8 +15,8 @@ QUESTION = "Does a reliable response deter Russia?"
 RUSSIAS_CHOICE = "Russia chooses whether to attack"
 
 
-def introduction(model: CeasefireModel) -> str:
-    """Return HTML with the question, a strip with Russia's choice and each tier, and the framework's caveats."""
+def introduction(model: CeasefireModel, title: str = QUESTION) -> str:
+    """Return HTML with a title, a strip with Russia's choice and each tier, and the framework's caveats."""
     framework = model.world.framework
     steps = [f'<li class="russia"><b>{RUSSIAS_CHOICE}</b></li>']
     for tier in framework.tiers:
@@ -27,7 +27,7 @@ def introduction(model: CeasefireModel) -> str:
     if not framework.tiers:
         notes = [framework.summary, *notes]
     paragraphs = "".join(f"<p>{escape(note)}</p>" for note in notes)
-    return f'<h1>{QUESTION}</h1><ul class="steps">{"".join(steps)}</ul>{paragraphs}'
+    return f'<h1>{title}</h1><ul class="steps">{"".join(steps)}</ul>{paragraphs}'
 
 
 def _occasion(tier: Tier) -> str:
@@ -53,10 +53,12 @@ def _decision(tier: Tier, world: World) -> str:
         return "nobody responds"
     if len(states) == 1:
         name = "the US" if states == [world.usa] else tables.states()[states[0]].name
-        return f"{name} acts" if rule == "automatic" else f"{name} decides"
+        if rule != "automatic":
+            return f"{name} decides"
+        return f"{name} acts" if states == [world.ukraine_state] else f"{name} is committed in advance"
     subject = counted(len(states), "state" if world.ukraine_state in states else "partner")
     if rule == "automatic":
-        return f"{subject} act automatically"
+        return f"{subject} are committed in advance"  # each may still decline
     if rule == "quorum":
         return f"{subject} decide together"
     return f"{subject} each decide"
