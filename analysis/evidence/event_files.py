@@ -18,7 +18,7 @@ import pandas as pd
 from pyarrow import ArrowException, parquet
 from python_calamine import CalamineError
 
-from analysis.evidence.event_cells import encoding_of
+from analysis.evidence.event_cells import encoding_of, parse_dates
 from analysis.evidence.event_columns import (
     CHUNK,
     TOP,
@@ -28,6 +28,7 @@ from analysis.evidence.event_columns import (
     read_frames,
     select_columns,
 )
+from analysis.evidence.event_doubts import tolerated
 from analysis.evidence.event_json import read_json
 from analysis.evidence.event_sheets import check_sheets, read_workbook
 from analysis.evidence.event_stata import read_stata
@@ -44,6 +45,19 @@ ENDINGS = (".csv", ".tsv", ".txt", ".json", ".jsonl", ".parquet", ".dta", ".xlsx
 GZIP, ZIP = b"\x1f\x8b", b"PK\x03\x04"
 STATA = re.compile(rb"<stata_dta>|[\x66-\x73][\x01\x02]\x01")
 JSON = re.compile(r'\s*(\{\s*["}]|\[\s*[{\[\]])')
+UNREADABLE = (
+    OSError,
+    EOFError,
+    ValueError,
+    RuntimeError,
+    csv.Error,
+    struct.error,
+    zipfile.BadZipFile,
+    zlib.error,
+    ArrowException,
+    CalamineError,
+)
+"""The errors with which the libraries refuse a file."""
 
 
 def read_events_file(path: str | os.PathLike[str]) -> pd.DataFrame:
@@ -72,18 +86,7 @@ def read_events_file(path: str | os.PathLike[str]) -> pd.DataFrame:
             "text in one encoding (this file mixes encodings, or has an unknown one); save it as CSV in UTF-8"
         )
         raise BadInput("file", path.name, allowed, where=where) from None
-    except (
-        OSError,
-        EOFError,
-        ValueError,
-        RuntimeError,
-        csv.Error,
-        struct.error,
-        zipfile.BadZipFile,
-        zlib.error,
-        ArrowException,
-        CalamineError,
-    ) as fault:
+    except UNREADABLE as fault:
         reason = getattr(fault, "strerror", None) or str(fault).strip().partition("\n")[0]
         raise BadInput("file", path.name, f"a table that can be read ({reason})", where=where) from None
 
@@ -115,8 +118,10 @@ def _read(file: IO[bytes], where: str, size: int, packings: int = 0) -> pd.DataF
             if not {"[Content_Types].xml", "mimetype"} & set(packed.namelist()):
                 return _read_zip(packed, where, size, packings + 1)
             check_sheets(packed, where)
-    if head.startswith((ZIP, b"\xd0\xcf\x11\xe0")):
-        return read_workbook(file, where)
+            is_excel = "mimetype" not in packed.namelist()
+        return read_workbook(file, where, has_merged_cells=is_excel)
+    if head.startswith(b"\xd0\xcf\x11\xe0"):
+        return read_workbook(file, where, has_merged_cells=True)
     if head.startswith(b"PAR1"):
         table = parquet.ParquetFile(file)
         groups = map(table.metadata.row_group, range(table.num_row_groups))
@@ -147,10 +152,25 @@ def _read_zip(packed: zipfile.ZipFile, where: str, size: int, packings: int) -> 
         raise BadInput("file", f"{len(tables)} tables", "a zip file with one table", where=where)
     with packed.open(tables[0]) as part:
         table = _read(part, where, size, packings)
+    for name in visible:
+        is_other_format = Path(name).with_suffix("") == Path(tables[0]).with_suffix("")
+        may_be_table = name.lower().endswith(ENDINGS) and not is_other_format
+        if may_be_table and _count_rows(packed, name, size, packings) > tolerated(len(table)):
+            raise BadInput("file", f"{tables[0]} and {name}", "a zip file with one table", where=where)
     if others := [repr(name) for name in visible if name != tables[0]]:
         note = f"read {tables[0]!r} from the zip file and left out {listed(others)}"
         table.attrs["notes"] = [note, *table.attrs.get("notes", ())]
     return table
+
+
+def _count_rows(packed: zipfile.ZipFile, name: str, size: int, packings: int) -> int:
+    """Return the number of rows in a packed file of events; 0 for any other file, such as a codebook."""
+    try:
+        with packed.open(name) as part:
+            table = _read(part, name, size, packings)
+        return int(pd.notna(parse_dates([*table["date" if "date" in table else "week"]])).sum())
+    except (BadInput, *UNREADABLE):
+        return 0
 
 
 def _read_csv(text: IO[str], sample: str, where: str) -> pd.DataFrame:

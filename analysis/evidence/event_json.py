@@ -15,6 +15,7 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from analysis.evidence.event_columns import DATES, known_columns, read_frames, without_controls
+from analysis.evidence.event_doubts import tolerated
 from environment.errors import BadInput
 from environment.support.file_limits import parsed
 
@@ -78,7 +79,7 @@ def read_json(text: str, where: str) -> pd.DataFrame:
     Raises
     ------
     BadInput
-        If one of the replies is an error, or if there are no records with dates.
+        If one of the replies is an error, if pages are known to be missing, or if there are no records with dates.
     """
     values = list(_flattened(parsed(lambda: list(_values(text)), where)))
     if not any(isinstance(value, dict) for value in values):
@@ -105,7 +106,7 @@ def read_json(text: str, where: str) -> pd.DataFrame:
     if records and not known_columns(list(frame.columns)):
         raise _no_records(", ".join(map(str, frame.columns)), where)
     table = read_frames([frame] if records else [], where)
-    table.attrs = {"notes": [*_missing_pages(pages), *restrictions], "pages_checked": bool(pages)}
+    table.attrs = {"notes": [*_missing_pages(pages, where), *restrictions], "pages_checked": bool(pages)}
     return table
 
 
@@ -184,8 +185,14 @@ def _restrictions(reply: Record) -> Iterator[str]:
         yield f"the service said {_quoted(said)}"
 
 
-def _missing_pages(pages: Sequence[Page]) -> Iterator[str]:
-    """Yield notes on missing events, judged by the stated totals or else by where the pages end."""
+def _missing_pages(pages: Sequence[Page], where: str) -> Iterator[str]:
+    """Yield notes on missing events, judged by the stated totals or else by where the pages end.
+
+    Raises
+    ------
+    BadInput
+        If the totals show that more than a few events are missing.
+    """
     distinct: list[Page] = []
     for page in pages:
         if not page.records or all(page.records != earlier.records for earlier in distinct):
@@ -202,7 +209,10 @@ def _missing_pages(pages: Sequence[Page]) -> Iterator[str]:
     missing = sum(max(1, math.ceil(count / total)) * total - count for total, count in received.items())
     if missing:
         present = sum(len(page.records) for page in distinct)
-        yield f"the file has only {present:,} of {present + missing:,} events: fetch the other pages"
+        share = f"only {present:,} of {present + missing:,} events"
+        if missing > tolerated(present + missing):
+            raise BadInput("file", share, "all events of the query; fetch the other pages", where=where)
+        yield f"the file has {share}: fetch the other pages"
     for page, following in unchecked:
         if not _may_continue(page):
             continue

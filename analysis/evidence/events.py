@@ -15,6 +15,7 @@ from numpy.typing import NDArray
 
 from analysis.evidence.event_cells import MISSING, parse_counts, parse_dates, unified_names
 from analysis.evidence.event_columns import OTHER, PAGE, plain_name
+from analysis.evidence.event_doubts import refuse_many, tolerated
 from analysis.evidence.measures import KINDS, WEEK, Ints, Tally
 from analysis.evidence.simulated_events import YEAR
 from environment.data.tables import ALIKE
@@ -43,10 +44,23 @@ ACLED = {
     "remoteviolence": UNKNOWN,
 }
 """The kind of violation for each ACLED event type and sub-type; unlisted types are not violations."""
+OTHER_ACLED = {
+    "chemicalweapon", "suicidebomb", "remoteexplosivelandmineied", "sexualviolence", "attack",
+    "abductionforceddisappearance", "peacefulprotest", "protestwithintervention", "excessiveforceagainstprotesters",
+    "violentdemonstration", "mobviolence", "agreement", "arrests", "changetogroupactivity", "disruptedweaponsuse",
+    "headquartersorbaseestablished", "lootingpropertydestruction", "nonviolenttransferofterritory", "other",
+    "riotsprotests", "strategicdevelopment",
+}  # fmt: skip
+"""ACLED's remaining types and sub-types, which are not violations."""
 UCDP = {"1": UNKNOWN}
 """UCDP's code for state-based violence, which counts as a violation of unknown kind because no weapon is recorded."""
 UCDP_OTHERS = {"2": "between groups", "3": "against civilians"}
 ACCUSED = {"russia": 0, "russianfederation": 0, "ukraine": 1}
+UNATTRIBUTED = {"unknown", "unclear", "undetermined", "unattributed", "disputed", "neither", "both", "other"}
+"""Words which say that an event is attributed to neither side."""
+ONE_COLUMN = (
+    "one column of counts: rename it to 'count' (if each row is one event, add a column 'count' of ones)"
+)
 EXERCISE = "live-fire exercise"
 SEVERAL = {"several", "multiple", "numerous", "uncountable"}
 """Words that monitors use in place of a number when they could not count the shots."""
@@ -98,6 +112,8 @@ class Events:
         Counts of violations by region, and of other events by type, largest first.
     weekly
         Whether the counts are weekly rather than daily.
+    lists_every_day
+        Whether the data are counts by day. A day without a row is then unknown, whereas a list of events omits it.
     notes
         Assumptions made and rows left out while reading the data.
     """
@@ -111,6 +127,7 @@ class Events:
     regions: Mapping[str, int] = field(default_factory=dict)
     others: Mapping[str, int] = field(default_factory=dict)
     weekly: bool = False
+    lists_every_day: bool = False
     notes: list[str] = field(default_factory=list)
 
     @property
@@ -132,13 +149,15 @@ class Events:
         Raises
         ------
         BadInput
-            If the data do not cover the first day, or the last one is before it.
+            If the data do not cover the first day, or the last one is before it or well beyond the daily counts.
         """
         if not self.first <= start <= max(self.last, end):
             allowed = f"a day that the data cover ({self.first} to {self.last})"
             raise BadInput("first day", start, with_notes(allowed, self.notes))
         if end < start:
             raise BadInput("last day", end, f"a day from {start} on")
+        if self.lists_every_day and (end - self.last).days > tolerated((end - self.first).days):
+            raise BadInput("last day", end, f"a day that the counts cover ({self.first} to {self.last})")
         day = (self.table["day"].to_numpy() - np.datetime64(start)).astype("timedelta64[D]").astype(np.int64)
         length, number = self.table["length"].to_numpy(), self.table["number"].to_numpy()
         known = (start - self.first).days
@@ -191,24 +210,18 @@ def _interpret(columns: pd.DataFrame, start: date, countries: Sequence[str]) -> 
     events = Events(notes=list(columns.attrs.get("notes", ())))
     columns = columns.rename(columns={"week": "date"}) if weekly else columns
     day = _dates(columns["date"])
-    lost = columns["date"][np.isnat(day) & ~_missing(columns["date"])]
-    if len(lost) > _tolerated_errors(len(day)) or np.isnat(day).all():
-        allowed = "dates with a year, like 2021-07-05 or 5 July 2021"
-        raise BadInput("date", next(iter(lost), "no row with a date"), allowed)
-    if len(lost):
-        events.notes.append(
-            f"left out {counted(len(lost), 'row')} whose date cannot be read ({lost.iloc[0]!r})"
-        )
-    if undated := _undated_rows(columns):
-        events.notes.append(f"left out {counted(undated, 'row')} without a date")
-    usable = ~np.isnat(day)
+    usable = _dated(columns, day, events.notes)
     full_pages = usable.sum() % PAGE == 0 and not columns.attrs.get("pages_checked")
     columns, day = _with_counts(columns[usable], day[usable], events.notes), day[usable]
     usable = _plausible_dates(columns["date"], day, start, events.notes)
-    usable[usable] = weekly or _without_duplicates(columns[usable], events.notes)
+    usable[usable] = weekly or _without_duplicates(columns[usable], day[usable], events.notes)
     columns, day = columns[usable], day[usable]
     number = _numbers(columns, events.notes)
     events.weekly = weekly or ("number" in columns and _is_weekly(day, events.notes))
+    if "number" in columns and not events.weekly:
+        is_log = _lists_events(columns) or "remark" in columns or bool((number == 1).all())
+        events.lists_every_day = not is_log
+        _check_absent_days(day, start, events)
     length = np.full(len(day), WEEK) if events.weekly else _lengths(columns, day)
     events.read, events.first = int(number.sum()), day.min().item()
     end = day + (length - 1).astype("timedelta64[D]")
@@ -255,10 +268,30 @@ def _missing(column: pd.Series[Any]) -> NDArray[np.bool_]:
     return _mapped(column, lambda text: text.strip().casefold() in MISSING, bool)
 
 
-def _undated_rows(columns: pd.DataFrame) -> int:
-    """Count the rows that have content but no date, such as totals and rows below a merged date cell."""
-    rows = columns[_missing(columns["date"])]
-    return int(np.any([~_missing(rows[name]) for name in rows.columns], axis=0).sum())
+def _dated(columns: pd.DataFrame, day: NDArray[Any], notes: list[str]) -> NDArray[np.bool_]:
+    """Return a mask of the rows with a readable date; raise `BadInput` if more than a few others have content."""
+    is_dated, is_missing = ~np.isnat(day), _missing(columns["date"])
+    unreadable = columns["date"][~is_dated & ~is_missing]
+    has_content = np.any([~_missing(columns[name][is_missing]) for name in columns.columns], axis=0)
+    undated = int(has_content.sum())
+    allowed = "dates with a year, like 2021-07-05 or 5 July 2021"
+    if not is_dated.any():
+        raise BadInput("date", next(iter(unreadable), "no row with a date"), allowed)
+    lost = len(unreadable) + undated
+    rows = int(is_dated.sum()) + lost
+    if undated > len(unreadable):
+        refuse_many(
+            lost, rows, "date", "", "a date in every row; fill them in, and delete any rows of totals"
+        )
+    elif lost:
+        refuse_many(lost, rows, "date", unreadable.iloc[0], allowed)
+    if len(unreadable):
+        notes.append(
+            f"left out {counted(len(unreadable), 'row')} whose date cannot be read ({unreadable.iloc[0]!r})"
+        )
+    if undated:
+        notes.append(f"left out {counted(undated, 'row')} without a date")
+    return is_dated
 
 
 def _floats(column: pd.Series[Any]) -> NDArray[np.float64]:
@@ -272,7 +305,7 @@ def _floats(column: pd.Series[Any]) -> NDArray[np.float64]:
     return _each(column, parse, float)
 
 
-def _without_duplicates(columns: pd.DataFrame, notes: list[str]) -> NDArray[np.bool_]:
+def _without_duplicates(columns: pd.DataFrame, day: NDArray[Any], notes: list[str]) -> NDArray[np.bool_]:
     """Return a mask that keeps the latest version of each event ID, since exports can repeat events."""
     if "id" not in columns:
         notes.extend(
@@ -285,13 +318,14 @@ def _without_duplicates(columns: pd.DataFrame, notes: list[str]) -> NDArray[np.b
     ids = columns["id"].rank(method="dense").to_numpy()  # sorting takes less memory than hashing the texts
     doubled[order] = pd.Index(ids[order]).duplicated(keep="last")
     doubled[doubled] = ~_missing(columns["id"][doubled])
-    notes.extend([f"removed {counted(int(doubled.sum()), 'duplicate')}"] if doubled.any() else [])
+    if doubled.any():
+        versions = pd.DataFrame({"id": ids, "day": day, "number": columns.get("number", 1)})
+        is_unlike = ~versions.iloc[order[::-1]].duplicated().sort_index().to_numpy() & doubled
+        if is_unlike.any():
+            allowed = "one ID for each event, but its rows differ in date or count; rename the column if it has no IDs"
+            refuse_many(int(is_unlike.sum()), len(columns), "id", columns["id"][is_unlike].iloc[0], allowed)
+        notes.append(f"removed {counted(int(doubled.sum()), 'duplicate')}")
     return ~doubled
-
-
-def _tolerated_errors(rows: int) -> int:
-    """Return how many rows with bad dates may be dropped as typing errors: 2%, but at least two."""
-    return max(2, rows // 50)
 
 
 def _plausible_dates(
@@ -299,10 +333,10 @@ def _plausible_dates(
 ) -> NDArray[np.bool_]:
     """Return a mask that drops impossible dates and a few outliers more than a year away from the other rows."""
     right: NDArray[np.bool_] = (day >= YEARS[0]) & (day < YEARS[1])
-    if right.mean() < 0.5:
+    if right.mean() < 0.5 or (~right).sum() > tolerated(len(day)):
         raise BadInput("date", texts[~right].iloc[0], f"dates from {YEARS[0]} to {YEARS[1]}")
     days, rows = np.unique(day[right], return_counts=True)
-    first, few = np.datetime64(start), min(_tolerated_errors(len(day)), len(day) // 10)
+    first, few = np.datetime64(start), min(tolerated(len(day)), len(day) // 10)
     gaps, earlier = np.diff(days).astype(np.int64), np.cumsum(rows)
     for place in np.flatnonzero(gaps > YEAR // 2):
         before, after = days[place : place + 2]
@@ -311,9 +345,12 @@ def _plausible_dates(
         elif gaps[place] > YEAR and before >= first and earlier[-1] - earlier[place] <= few:
             right &= day <= before
         elif after > first - np.timedelta64(BEFORE[-1], "D") and before < first + np.timedelta64(YEAR, "D"):
-            notes.append(
-                f"no row between {before} and {after}, so these days count as quiet: check the years"
-            )
+            gap = f"no row between {before} and {after}"
+            if after <= first and earlier[place] > few:  # a war has no such pause just before its cease-fire
+                raise BadInput(
+                    "date", gap, "data without such a gap; check the years, or delete the earlier rows"
+                )
+            notes.append(f"{gap}, so these days count as quiet: check the years")
     if not right.all():
         notes.append(
             f"left out {counted(int((~right).sum()), 'row')} whose year seems wrong ({texts[~right].iloc[0]!r})"
@@ -333,27 +370,32 @@ def _with_counts(columns: pd.DataFrame, day: NDArray[Any], notes: list[str]) -> 
         known = known.assign(number=others[likely[0]])
         numeric.remove(likely[0])
     if "number" in known:
-        if numeric and "remark" not in known:
-            notes.append(f"did not count {_quoted(numeric)} (name the column of counts 'count')")
+        rivals = [name for name in numeric if not DEATHS.fullmatch(plain_name(name))]
+        if rivals and "remark" not in known:
+            raise BadInput("columns", f"{_quoted(rivals)} beside the counts", ONE_COLUMN)
         return known
     keys = known.filter(["type", "subtype", "region", "country"]).assign(day=day)
-    repeated, described = keys.duplicated().any(), bool({"id", "type", "subtype", "latitude"} & set(known))
+    repeated, described = keys.duplicated().any(), _lists_events(known)
     daily = len(day) > WEEK and bool((np.diff(np.sort(day)).astype(np.int64) == 1).all())
     if described or not pd.Index(day).is_unique:
         numeric = [name for name in numeric if not DEATHS.fullmatch(plain_name(name))]
     possible = numeric or [name for name, column in others.items() if _is_rough(plain_name(name), column)]
     names = _quoted(possible)
-    if repeated and possible and (described or not numeric):
+    if repeated and possible and "id" in known:
         notes.append(
             f"each row counts as one event, ignoring {names} (to use a column as counts, name it 'count')"
         )
-    elif len(numeric) == 1:
+    elif len(numeric) == 1 and not repeated:
         notes.append(f"took the column {names} as the number of violations")
         return known.assign(number=others[numeric[0]])
     elif possible or (daily and not described):
-        allowed = "one column of counts: rename it to 'count' (if each row is one event, add a column 'count' of ones)"
-        raise BadInput("columns", ", ".join(possible or others), allowed)
+        raise BadInput("columns", ", ".join(possible or others), ONE_COLUMN)
     return known
+
+
+def _lists_events(columns: pd.DataFrame) -> bool:
+    """Return whether a table has columns that describe single events."""
+    return bool({"id", "type", "subtype", "latitude"} & set(columns))
 
 
 def _may_count(name: str, column: pd.Series[Any]) -> bool:
@@ -386,9 +428,13 @@ def _numbers(columns: pd.DataFrame, notes: list[str]) -> Ints:
     number, missing = _each(texts, lambda cells: parse_counts(cells, notes), float), _missing(texts)
     several = _mapped(texts, lambda text: plain_name(text) in SEVERAL, bool)
     if "remark" in columns and several.any():  # a monitors' log, with one row per observation
+        refuse_many(int(several.sum()), len(texts), "count", texts[several].iloc[0], "a number of events")
         notes.append(f"took {texts[several].iloc[0]!r} as one violation")
         number[several] = 1.0
     if missing.any():
+        field = f"count of {columns['date'][missing].iloc[0]}"
+        allowed = "a count in every row; write 0 if there was no violation"
+        refuse_many(int(missing.sum()), len(texts), field, texts[missing].iloc[0], allowed)
         notes.append(f"no count in {counted(int(missing.sum()), 'row')}, taken as no violation")
         number[missing] = 0.0
     wrong = ~((number >= 0) & (number <= LARGEST_COUNT))
@@ -397,12 +443,13 @@ def _numbers(columns: pd.DataFrame, notes: list[str]) -> Ints:
         allowed = f"a number of events from 0 to {LARGEST_COUNT:,}{more}"
         raise BadInput(f"count of {columns['date'][wrong].iloc[0]}", texts[wrong].iloc[0], allowed)
     if (fractions := number[number % 1 > 0]).size:
+        refuse_many(len(fractions), len(texts), "count", f"{fractions[0]:g}", "whole numbers of events")
         notes.append(f"rounded {counted(len(fractions), 'count')} such as {fractions[0]:g}")
     return number.round().astype(np.int64)
 
 
 def _is_weekly(day: NDArray[Any], notes: list[str]) -> bool:
-    """Return whether the counts are weekly; reject monthly counts and add a note about missing days."""
+    """Return whether the counts are weekly; raise `BadInput` if they are monthly."""
     days = np.unique(day)
     steps = np.diff(days).astype(np.int64)
     if len(steps) > 1 and steps.min() >= 4 * WEEK:
@@ -412,9 +459,20 @@ def _is_weekly(day: NDArray[Any], notes: list[str]) -> bool:
     if len(steps) > 2 and not (steps % WEEK).any():
         notes.append("the dates lie whole weeks apart, so these are weekly counts")
         return True
-    if absent := int((steps - 1).sum()):
-        notes.append(f"no row for {counted(absent, 'day')}, taken as no violation")
     return False
+
+
+def _check_absent_days(day: NDArray[Any], start: date, events: Events) -> None:
+    """Note the days without a row; raise `BadInput` if counts by day lack more than a few that may be compared."""
+    calendar = np.arange(day.min(), day.max() + np.timedelta64(1, "D"))
+    offsets = (calendar - np.datetime64(start)).astype(np.int64)
+    is_compared, is_absent = (offsets >= -BEFORE[-1]) & (offsets < YEAR), ~np.isin(calendar, day)
+    unknown = calendar[is_compared & is_absent]
+    if events.lists_every_day and len(unknown) > tolerated(int(is_compared.sum())):
+        received = f"no row for {counted(len(unknown), 'day')}, such as {unknown[0]}"
+        raise BadInput("date", received, "a row for every day; write 0 if there was no violation")
+    if is_absent.any():
+        events.notes.append(f"no row for {counted(int(is_absent.sum()), 'day')}, taken as no violation")
 
 
 def _lengths(columns: pd.DataFrame, day: NDArray[Any]) -> Ints:
@@ -431,6 +489,7 @@ def _vague(columns: pd.DataFrame, notes: list[str]) -> NDArray[np.bool_]:
         return np.zeros(len(columns), bool)
     precision = _floats(columns["precision"])
     if len(unread := columns["precision"][np.isnan(precision) & ~_missing(columns["precision"])]):
+        refuse_many(len(unread), len(columns), "precision", unread.iloc[0], "the numeric codes of the source")
         notes.append(
             f"took the date of {counted(len(unread), 'event')} as exact, "
             f"because the precision is not a numeric code ({unread.iloc[0]!r})"
@@ -445,6 +504,8 @@ def _kinds(columns: pd.DataFrame) -> tuple[str, Ints, NDArray[Any]]:
     """Return the name of the data source, and each event's kind of violation and original label."""
     kind, label = np.full(len(columns), UNKNOWN), np.full(len(columns), "", object)
     if "violence" in columns:
+        is_coded = _mapped(columns["violence"], lambda text: text[:1] in UCDP | UCDP_OTHERS, bool)
+        _check_known(columns["violence"], is_coded, "type_of_violence", "UCDP's codes 1, 2 and 3")
         kind = _mapped(columns["violence"], lambda text: UCDP.get(text[:1], NONE), np.int64)
         return (
             "UCDP",
@@ -458,6 +519,12 @@ def _kinds(columns: pd.DataFrame) -> tuple[str, Ints, NDArray[Any]]:
     types = {plain_name(text) for name in names for text in columns[name].unique()}
     if not types & ACLED.keys() - {"grenade"}:  # users' own tables may contain this word too
         return "counts" if "number" in columns else "events", kind, label
+    listed_types = ACLED.keys() | OTHER_ACLED
+    is_listed = [
+        _mapped(columns[name], lambda text: plain_name(text) in listed_types, bool) for name in names
+    ]
+    allowed = "ACLED's types, as in the other rows; delete the column to count every event"
+    _check_known(columns[names[-1]], np.logical_or.reduce(is_listed), "type", allowed)
     for name in names:  # the sub-type counts if an event has one
         known = ~_missing(columns[name])
         kind = np.where(
@@ -465,6 +532,12 @@ def _kinds(columns: pd.DataFrame) -> tuple[str, Ints, NDArray[Any]]:
         )
         label = np.where(known, unified_names(columns[name]), label)
     return "ACLED", kind, label
+
+
+def _check_known(texts: pd.Series[Any], is_known: NDArray[np.bool_], field: str, allowed: str) -> None:
+    """Raise `BadInput` unless nearly all cells of a column are known."""
+    if len(unknown := texts[~is_known]):
+        refuse_many(len(unknown), len(texts), field, unknown.iloc[0], allowed)
 
 
 def _country(
@@ -476,6 +549,8 @@ def _country(
             raise BadInput("country", chosen[0], "no selection, because the data have no country column")
         return "", np.ones(len(columns), bool)
     names = pd.Series(unified_names(columns["country"]), dtype=object)
+    if names.any():
+        _check_known(names, (names != "").to_numpy() | ~violation, "country", "a country in every row")
     counts = names[violation].value_counts()
     # UCDP adds a former name in brackets, as in "Russia (Soviet Union)".
     known = {
@@ -519,6 +594,10 @@ def _accused(columns: pd.DataFrame, notes: list[str]) -> Ints:
         return np.full(len(columns), -1)
     side = _mapped(columns["accused"], lambda text: ACCUSED.get(plain_name(text), -1), np.int64)
     if len(unread := columns["accused"][(side < 0) & ~_missing(columns["accused"])]):
+        is_known = _mapped(unread, lambda text: plain_name(text) in UNATTRIBUTED, bool)
+        if len(unknown := unread[~is_known]):
+            attributed = len(unread) + int((side >= 0).sum())
+            refuse_many(len(unknown), attributed, "accused", unknown.iloc[0], "Russia, Ukraine or unknown")
         notes.append(
             f"{counted(len(unread), 'row')} accusing neither Russia nor Ukraine ({unread.iloc[0]!r})"
         )

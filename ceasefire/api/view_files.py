@@ -6,7 +6,6 @@ import csv
 import io
 import math
 import os
-import re
 import zipfile
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
@@ -46,8 +45,6 @@ REMARKS = {
     "#",
 }
 """The headings of columns that hold no view."""
-UNCALCULATED = re.compile(rb'<c r="([A-Z]+\d+)"[^>]*><f[^>]*?(?:/>|>[^<]*</f>)(?:<v ?/>|<v></v>)?</c>')
-"""Finds the cells of an Excel sheet that have a formula but no stored value, or an empty one."""
 LAYOUT = "a row for each setting and a column for each view, with the names of the views above them"
 
 
@@ -128,7 +125,6 @@ def _sheet(content: bytes, where: str) -> Cells:
         with zipfile.ZipFile(io.BytesIO(content)) as archive:
             check_archive(archive, len(content), where)
             check_sheets(archive, where)
-            _refuse_uncalculated(archive, where)
             has_merges = "mimetype" not in archive.namelist()  # Calamine reads none from OpenDocument
     with CalamineWorkbook.from_object(io.BytesIO(content)) as book:
         sheets = {
@@ -142,16 +138,6 @@ def _sheet(content: bytes, where: str) -> Cells:
             f"{where}: read the sheet {with_settings[0]!r}, and left out {listed([*map(repr, with_settings[1:])])}"
         )
     return sheets[with_settings[0]] if with_settings else next(iter(sheets.values()), [])
-
-
-def _refuse_uncalculated(archive: zipfile.ZipFile, where: str) -> None:
-    """Raise `BadInput` for a formula that was never calculated, because it would be read as an empty cell."""
-    for name in archive.namelist():
-        cells = UNCALCULATED.finditer(archive.read(name)) if "worksheets/" in name else ()
-        for cell in cells:
-            if b't="str"' not in cell[0]:  # which is the empty text as a result
-                allowed = "a stored value; open the workbook, recalculate it and save it"
-                raise BadInput("formula", "no result", allowed, where=f"{where}, cell {cell[1].decode()}")
 
 
 def _cells_of(sheet: Any) -> Cells:

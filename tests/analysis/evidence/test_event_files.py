@@ -189,11 +189,7 @@ def test_pages_saved_as_nested_lists_are_all_read(read):
 @pytest.mark.parametrize(
     ("pages", "note"),
     [
-        ([page(0, 10, total_count=10), page(10, 60, total_count=90)], "only 60 of 100 events"),
-        ([page(0, 10, total_count=25), page(20, 25, total_count=25)], "only 15 of 25 events"),
-        ([page(0, 10, total_count=20), page(0, 10, total_count=20)], "only 10 of 20 events"),
-        ([page(0, 20, total_count=20), page(20, 30, total_count=20)], "only 30 of 40 events"),
-        ([page(0, 0, total_count=20), page(20, 30, total_count=10)], "only 10 of 30 events"),
+        ([page(0, 99, total_count=100)], "only 99 of 100 events"),
         ([page(0, 500), page(500, 1000)], "more may follow"),
         ([page(0, 10, next_cursor=10)], "more may follow"),
         ([page(0, 10, total_count=10), page(10, 510)], "more may follow"),
@@ -203,6 +199,22 @@ def test_pages_saved_as_nested_lists_are_all_read(read):
 )
 def test_missing_pages_are_named(pages, note, read):
     assert note in read(saved(*pages)).notes[0]
+
+
+@pytest.mark.quick_cases(1)
+@pytest.mark.parametrize(
+    ("pages", "share"),
+    [
+        ([page(0, 10, total_count=10), page(10, 60, total_count=90)], "only 60 of 100 events"),
+        ([page(0, 10, total_count=25), page(20, 25, total_count=25)], "only 15 of 25 events"),
+        ([page(0, 10, total_count=20), page(0, 10, total_count=20)], "only 10 of 20 events"),
+        ([page(0, 20, total_count=20), page(20, 30, total_count=20)], "only 30 of 40 events"),
+        ([page(0, 0, total_count=20), page(20, 30, total_count=10)], "only 10 of 30 events"),
+    ],
+)
+def test_a_file_that_lacks_pages_for_certain_is_refused(pages, share, read):
+    with pytest.raises(BadInput, match=f"{share}.*fetch the other pages"):
+        read(saved(*pages))
 
 
 @pytest.mark.quick_cases(1)

@@ -129,10 +129,10 @@ def test_error_cells_of_a_workbook_are_not_quiet_days(heading, column, error, re
 
 def test_undated_totals_of_a_workbook_are_left_out(read):
     rows = table(random.Random(1))
-    totals = pd.DataFrame({"count": 99}, [6.5, 13.5, 20.5, 1000])
+    totals = pd.DataFrame({"count": 99}, [6.5, 1000])
     events = read(workbook(pd.concat([rows, totals]).sort_index()))
     assert observed(events) == by_day(rows["date"], rows["count"])
-    assert events.notes == ["left out 4 rows without a date"]
+    assert events.notes == ["left out 2 rows without a date"]
 
 
 @pytest.mark.quick_cases(1)
@@ -140,10 +140,10 @@ def test_undated_totals_of_a_workbook_are_left_out(read):
 def test_blank_counts_of_a_workbook_read_as_in_a_csv_file(seed, read):
     dice = random.Random(seed)
     rows = table(dice).astype({"count": "Int64"})
-    rows.loc[dice.sample(range(len(rows)), 5), "count"] = None
+    rows.loc[dice.sample(range(len(rows)), 2), "count"] = None
     filled, events, clean = rows.dropna(), read(workbook(rows)), read(rows.to_csv(index=False))
     assert observed(events) == by_day(filled["date"], filled["count"])
-    assert events.notes == clean.notes == ["no count in 5 rows, taken as no violation"]
+    assert events.notes == clean.notes == ["no count in 2 rows, taken as no violation"]
 
 
 def test_error_cells_are_neither_places_nor_equal_ids(read):

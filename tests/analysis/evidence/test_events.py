@@ -234,17 +234,18 @@ def test_the_only_column_of_numbers_holds_the_counts(more, tmp_path):
 
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
-    ("columns", "notes"),
-    [
-        ({"events": 1, "count": 3}, []),
-        ({"Number": range(1, 41), "violations": 3}, []),
-        ({"events": 3, "violations": 1}, ["did not count 'violations' (name the column of counts 'count')"]),
-        ({"number": 3, "shots": 1}, ["did not count 'shots' (name the column of counts 'count')"]),
-    ],
+    "columns", [{"events": 1, "count": 3}, {"Number": range(1, 41), "violations": 3}, {"n": 3, "killed": 1}]
 )
-def test_a_second_column_of_counts_is_noted_unless_one_is_named_count(columns, notes):
+def test_another_numeric_column_is_ignored_if_it_cannot_be_the_counts(columns):
     found = interpret_events(frame_columns(pd.DataFrame({"date": DAYS, **columns})), START)
-    assert (found.violations, found.notes) == (120, notes)
+    assert (found.violations, found.notes) == (120, [])
+
+
+@pytest.mark.quick_cases(1)
+@pytest.mark.parametrize("columns", [{"events": 3, "violations": 1}, {"number": 3, "shots": 1}])
+def test_two_columns_that_may_be_the_counts_are_refused(columns):
+    with pytest.raises(BadInput, match="rename it to 'count'"):
+        given(pd.DataFrame({"date": DAYS, **columns}))
 
 
 @pytest.mark.quick_cases(1)
@@ -255,9 +256,17 @@ def test_rough_counts_in_a_column_of_any_name_are_never_taken_as_one(text):
         interpret_events(frame_columns(frame), START)
 
 
-@pytest.mark.parametrize("more", [{"fatalities": 3}, {"type": "mortar", "calibre": 82}, {"weapon": "82 mm"}])
-def test_numeric_attributes_of_single_events_are_not_counts(more):
-    assert given(pd.DataFrame({"date": DAYS.repeat(2), **more})).violations == 80
+def test_the_casualties_of_single_events_are_not_counts():
+    assert given(pd.DataFrame({"date": DAYS.repeat(2), "fatalities": 3})).violations == 80
+
+
+@pytest.mark.quick_cases(1)
+@pytest.mark.parametrize("more", [{"type": "mortar", "calibre": 82}, {"calibre": 82}, {"weapon": "82 mm"}])
+def test_numbers_beside_repeated_rows_are_refused_unless_the_rows_are_clearly_events(more):
+    frame = pd.DataFrame({"date": DAYS.repeat(2), **more})
+    assert given(frame.assign(id=range(80))).violations == given(frame.assign(count=1)).violations == 80
+    with pytest.raises(BadInput, match="add a column 'count' of ones"):
+        given(frame)
 
 
 @pytest.mark.quick_cases(2)
@@ -281,11 +290,14 @@ def test_place_names_are_decoded_and_merged_across_capitalisation(name, encoding
     assert found.regions == {"Orlun": CHUNK, name: 4} and found.table["place"].nunique() == 2
 
 
-def test_months_without_a_row_just_before_the_cease_fire_are_noted():
+def test_months_without_a_row_just_before_the_cease_fire_are_refused():
     days = pd.date_range(end=START - timedelta(230), periods=20).append(
         pd.date_range(START - timedelta(20), periods=50)
     )
-    found = interpret_events(frame_columns(pd.DataFrame({"date": days.repeat(2), "type": "mortar"})), START)
+    events = frame_columns(pd.DataFrame({"date": days.repeat(2), "type": "mortar"}))
+    with pytest.raises(BadInput, match="check the years"):
+        interpret_events(events, START)
+    found = interpret_events(events, days[10].date())  # a cease-fire may be that quiet
     assert any("so these days count as quiet" in note for note in found.notes)
 
 
@@ -305,9 +317,9 @@ def test_stata_files_keep_cyrillic_letters(version, encoding, tmp_path):
     assert read(file.getvalue(), tmp_path).regions == {name: 40}
 
 
-def test_an_incomplete_api_reply_gets_a_note(tmp_path):
-    found = read(json.dumps({"TotalCount": 900, "Result": RECORDS[:100]}), tmp_path)
-    assert found.notes == ["the file has only 100 of 900 events: fetch the other pages"]
+def test_an_incomplete_api_reply_is_refused(tmp_path):
+    with pytest.raises(BadInput, match="only 100 of 900 events"):
+        read(json.dumps({"TotalCount": 900, "Result": RECORDS[:100]}), tmp_path)
 
 
 def test_counts_of_zero_and_one_are_worded_grammatically():
