@@ -17,7 +17,7 @@ from analysis.estimation.reach import REACHED, Threshold, find_threshold
 from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import Measure, Selection
 from analysis.wording.notes import Note, Rank
-from analysis.wording.setting_words import is_share, value_words
+from analysis.wording.setting_words import is_share, value_name, value_words
 from environment.support.formatting import (
     format_percent,
     significant,
@@ -159,6 +159,14 @@ class ThresholdSearch(MainTable):
     def rival_value(self) -> str:
         """The value that the setting has under the `rival`, in words."""
         return self._default or "usual value"
+
+    @cached_property
+    def labels(self) -> dict[int, str]:
+        """The label of each design point in the table: a tested value, or the `rival` with its own."""
+        labels = {point: value_name(self.setting, value) for point, value in self.tested.items()}
+        if self.rival is not None:
+            labels[self.rival] = f"{self.framework_title(self.rival)}, {self.rival_value}"
+        return labels
 
     @property
     def first_heading(self) -> str:

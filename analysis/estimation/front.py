@@ -15,7 +15,7 @@ import pandas as pd
 from analysis.estimation.contrasts import CHUNK, SEED
 from analysis.estimation.estimates import CONFIDENCE, Floats, block_sums, too_few_blocks
 from analysis.estimation.outcome_estimates import OutcomeEstimates, improvement_sign
-from analysis.estimation.panel import Panel, estimate_columns
+from analysis.estimation.panel import DifferentPeriods, Panel, estimate_columns
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -37,6 +37,9 @@ def pareto_front(table: Panel, estimates: OutcomeEstimates, seed: int = SEED) ->
         with too few blocks there are no chances.
     """
     table.check_joint("the Pareto front")
+    horizons = {point.days for point in estimates.table.points.values()}
+    if len(horizons) > 1:  # the risk of direct war is that within the horizon
+        raise DifferentPeriods.of(horizons, "the Pareto front")
     outcome = estimates.outcome
     effects = [estimates.effect(point) for point in table.points]
     risks = [estimates.added_war_risk(point) for point in table.points]

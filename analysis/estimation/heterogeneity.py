@@ -25,7 +25,7 @@ from analysis.estimation.estimates import (
     blank_unreliable,
 )
 from analysis.estimation.outcome_estimates import OutcomeEstimates
-from analysis.estimation.panel import Panel, matched, numeric_values
+from analysis.estimation.panel import DifferentPeriods, Panel, matched, numeric_values
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -62,6 +62,8 @@ class HypothesisTest:
 def homogeneity_test(table: Panel, outcome: str) -> HypothesisTest:
     """Test whether the effect on an outcome is equal at all design points of a panel."""
     table.check_joint("the test of equal effects")
+    if not table.share_period(range(len(table))):
+        raise DifferentPeriods.of(table.periods, "the test of equal effects")
     effect = table.effects
     null = f"the effect on {outcome} is the same at all {len(table)} points"
     weights = _orthogonal(np.ones((len(table), 1)))
@@ -143,7 +145,7 @@ def effect_slopes(table: Panel) -> pd.DataFrame:
         One row per parameter with at least two numeric values: ``parameter, values, slope, low, high``. The slope is
         fitted by least squares, with an intercept for each setting of the other parameters. ``p_same`` tests that the
         effect does not depend on the parameter. ``p_line`` tests that it is linear with one common slope, and is NaN
-        with only two values.
+        with only two values. A parameter that changes the outcome's period has no row.
     """
     table.check_joint("slopes")
     effect = table.effects
@@ -154,6 +156,8 @@ def effect_slopes(table: Panel) -> pd.DataFrame:
             continue
         groups = _setting_codes(table.values.drop(columns=name))
         intercepts = [groups == group for group in np.unique(groups)]
+        if not all(table.share_period(np.flatnonzero(is_in_group)) for is_in_group in intercepts):
+            continue
         design = np.column_stack([column, *intercepts]).astype(float)
         pseudoinverse = np.linalg.pinv(design)
         slope_weights = pseudoinverse[:1].T
@@ -213,8 +217,9 @@ def interactions(table: Panel, estimates: OutcomeEstimates) -> pd.DataFrame:
         for points in pd.Series(groups).groupby(groups).indices.values():
             setting = ", ".join(str(value) for value in others.iloc[points[0]])
             for row, corners in _grid_cells(table.values, np.asarray(points), first, second):
-                rows.append(row | {"others": setting})
-                squares.append(corners)
+                if table.share_period(corners):
+                    rows.append(row | {"others": setting})
+                    squares.append(corners)
     if not rows:
         return pd.DataFrame()
     numbers = np.array(table.points)

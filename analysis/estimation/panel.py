@@ -8,7 +8,7 @@ estimates beside them come from the table of estimates (`analysis.estimation.out
 from __future__ import annotations
 
 import math
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from itertools import batched
 
@@ -28,6 +28,7 @@ from analysis.estimation.outcome_estimates import OutcomeEstimates
 from analysis.estimation.point_columns import cell
 from analysis.estimation.residuals import RESIDUALS, war_risk
 from environment.errors import BadInput
+from environment.support.formatting import listed
 from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
 
 IDENTITY_COLUMNS = (
@@ -37,6 +38,17 @@ IDENTITY_COLUMNS = (
 """The columns that identify a run or record its status, and so are not outcomes."""
 MOST_JOINT = 500
 """Maximum number of design points for an analysis that relates each of them to every other."""
+
+
+class DifferentPeriods(BadInput):
+    """Raised for an analysis that would compare levels over different periods."""
+
+    @classmethod
+    def of(cls, periods: Iterable[float | None], analysis: str) -> DifferentPeriods:
+        """Return the error for some periods in days."""
+        days = listed([f"{each:g}" for each in sorted({*filter(None, periods)})])
+        allowed = f"one period for {analysis}, because levels over different periods are not compared"
+        return cls("periods", f"{days} days", allowed)
 
 
 @dataclass(frozen=True)
@@ -57,6 +69,8 @@ class Panel:
         The largest possible effect.
     blocks
         The block of each replication, which is then the independent unit; None at fixed parameters.
+    periods
+        The days that the outcome covers at each design point; empty if it does not grow or shrink with them.
     """
 
     points: tuple[int, ...]
@@ -67,6 +81,7 @@ class Panel:
     added_risk: Floats
     most: float = 1.0
     blocks: Blocks = None
+    periods: tuple[float, ...] = ()
 
     def __len__(self) -> int:
         return len(self.points)
@@ -89,6 +104,10 @@ class Panel:
         influence = np.where(self.treated.any(axis=0), fall.influence, math.nan)
         effects = Paired(values, np.where(is_identical, 0.0, influence), self.most)
         return effects.as_difference().by_block(self.blocks)
+
+    def share_period(self, places: Iterable[int]) -> bool:
+        """Return whether the outcome covers one period at some positions in the panel, so that they can be compared."""
+        return not self.periods or len({self.periods[place] for place in places}) == 1
 
     def check_joint(self, analysis: str) -> None:
         """Raise `BadInput` if there are too many design points for an analysis of all their pairs."""
@@ -132,6 +151,9 @@ def build_panel(estimates: OutcomeEstimates) -> Panel:
         added_risk=added_risk,
         most=1.0 if is_never_negative and not estimates.is_comparison else math.inf,
         blocks=paired[0].blocks,
+        periods=tuple(
+            filter(None, (estimates.measure.period(point.days) for point in table.points.values()))
+        ),
     )
 
 

@@ -106,6 +106,7 @@ def precision_table(table: Panel, estimates: OutcomeEstimates, width: float) -> 
     steps = [estimates.effect_between([later], [point]).value for point, later in pairwise(table.points)]
     effect = table.effects
     step_influences = np.diff(effect.influence).T
+    step_influences[[not table.share_period(pair) for pair in pairwise(range(len(table)))]] = math.nan
     pairs_per_block = table.size / max(1, len(effect.influence))
     columns = {
         "point": table.points,

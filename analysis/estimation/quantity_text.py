@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
 from analysis.estimation.arms import YEAR
@@ -18,6 +18,7 @@ UNMEANT = "truce.unmeant"
 """The setting for the chance that Russia signs in bad faith."""
 TAKEN_HOLD = "cease-fires that Russia does not sign merely to gain a pause"
 """The cease-fires that results describe by default. All but one of those used in calibration lasted a month."""
+YEAR_OR_LESS = "a year or the whole of a shorter period"
 
 
 def describe_ceasefires(*scenarios: Mapping[str, Any]) -> str:
@@ -36,6 +37,16 @@ def describe_ceasefires(*scenarios: Mapping[str, Any]) -> str:
 def describe_period(days: float) -> str:
     """Return the period that survival refers to: "a year", or the horizon in days if that is shorter."""
     return "a year" if days >= YEAR else f"{days:g} days"
+
+
+def describe_periods(horizons: Iterable[float]) -> str:
+    """Return the period that one-year survival refers to in cases with some horizons, which may differ.
+
+    >>> describe_periods([365, 730]), describe_periods([90, 730])
+    ('a year', 'a year or the whole of a shorter period')
+    """
+    period, *others = {describe_period(days) for days in horizons}
+    return YEAR_OR_LESS if others else period
 
 
 def format_quantity(quantity: Quantity, value: float, low: float = math.nan, high: float = math.nan) -> str:

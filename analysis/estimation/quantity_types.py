@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Iterable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Literal
 
 import numpy as np
 
-from analysis.estimation.arms import TIERS, Arm, tier_columns
+from analysis.estimation.arms import TIERS, YEAR, Arm, tier_columns
 from analysis.estimation.quantity_names import name_of
 from analysis.estimation.verdicts import SMALL_RATE, SMALL_SHARE, SmallAmount, SmallFraction
 from environment.support.formatting import counted
@@ -151,6 +151,17 @@ class Quantity:
     def percent(self) -> bool:
         """Whether the quantity is shown in per cent."""
         return self.unit == "%"
+
+    def period(self, days: float) -> float | None:
+        """Return the days that a level covers in runs of some length; None if it does not grow or shrink with them."""
+        words = self.noun or self.words
+        if "{year}" in words:
+            return min(days, YEAR)
+        return days if "{within}" in words or "{horizon}" in words or "to the horizon" in words else None
+
+    def periods(self, arms: Iterable[Arm]) -> list[float]:
+        """Return the `period` in each of some arms, in ascending order; an empty list if the quantity has none."""
+        return sorted(filter(None, (self.period(arm.days) for arm in arms)))
 
     def small_amount(self, level: float) -> SmallAmount:
         """Return what is small for a change that starts from some level."""

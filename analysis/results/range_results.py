@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 import pandas as pd
 
 from analysis.answers.asking.experiment import Experiment
+from analysis.answers.asking.named_case import position
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.number_rows import NumberRow
 from analysis.answers.range_exhibit import RangeExhibit
@@ -29,7 +30,6 @@ from analysis.results.result import EstimateRow, Result
 from analysis.storage.results_folder import ResultsFolder
 from analysis.wording.setting_words import setting_label, value_words
 from environment.errors import BadInput
-from environment.support.plain_values import whole_number
 from experiments.settings.ranges import ends_of
 
 if TYPE_CHECKING:
@@ -96,7 +96,7 @@ class RangeResults(Result):
                 if facts.axis and facts.described_point in ranges_by_point
                 else min(ranges_by_point)
             )
-        self.point = whole_number("point", point)
+        self.point = position("point", point)
         if self.point not in ranges_by_point:
             raise BadInput(
                 "point",

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Self
 import pandas as pd
 
 from analysis.answers.asking.experiment import Experiment
-from analysis.answers.asking.named_case import Case, point_named
+from analysis.answers.asking.named_case import Case, estimate_of, position
 from analysis.answers.asking.replayed import Sources
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.main_table import MainTable
@@ -26,8 +26,6 @@ from analysis.estimation.contrasts import CONTROL, KINDS, contrasts
 from analysis.estimation.deterrence import as_improvements, effects_in, effects_on
 from analysis.estimation.estimate_table import (
     CALIBRATED,
-    CHANGES,
-    FIRST_CASE,
     FIXED,
     MONITORING_ONLY,
     UKRAINE_ALONE,
@@ -48,7 +46,7 @@ from analysis.estimation.own_quantity import OwnQuantity, stored_outcomes
 from analysis.estimation.panel import MOST_JOINT, Panel, build_panel, outcomes_in
 from analysis.estimation.point_columns import with_parameters
 from analysis.estimation.precision import precision_table
-from analysis.estimation.quantities import ATTACKS, QUANTITIES, RELATIVE_QUANTITIES, columns_needed
+from analysis.estimation.quantities import ATTACKS, QUANTITIES, columns_needed
 from analysis.estimation.quantity_names import NAMES
 from analysis.estimation.reach import reach_table, response_curves
 from analysis.estimation.residuals import has_residuals
@@ -84,11 +82,11 @@ from analysis.wording.labels import (
 from analysis.wording.limits import failure_notes
 from analysis.wording.notes import NO_FORECAST, WHO_EARLIER
 from environment.errors import BadInput, CeasefireError, RunFailed, nearest, notice
-from environment.support.plain_values import plain_arguments, whole_number
+from environment.support.plain_values import plain_arguments
 from environment.support.user_files import user_path
 from experiments.designs.design import FULL
 from experiments.designs.sampling import ASSUMPTIONS, within
-from experiments.designs.study import Study, as_run, baseline_named
+from experiments.designs.study import Study, as_run
 from experiments.settings.plain_names import expanded
 from experiments.storage.integrity import has_changes
 from experiments.storage.old_formats import origin_of
@@ -472,7 +470,8 @@ class Results(ExperimentResults):
         quantity : str
             A name that `tidy` accepts, such as a key of the column ``quantity`` in `estimates`.
         point : str, dict or int, default 0
-            The case: its label as the answer prints it, the values of its factors, or its number counted from 0.
+            The case: its label as the answer prints it, which may be a baseline's; the values of its factors; or
+            its position, an integer counted from 0. A bare number is never the value of a setting.
         baseline : {"", "monitoring only", "Ukraine alone"}, default ""
             The baseline to compare with. The default gives what `tidy` lists.
         versus : str, dict or int, optional
@@ -488,7 +487,7 @@ class Results(ExperimentResults):
         Raises
         ------
         BadInput
-            If an argument is unknown, or the runs do not allow the estimate.
+            If an argument is unknown, the runs do not allow the estimate, or the two cases have different periods.
 
         Examples
         --------
@@ -497,29 +496,7 @@ class Results(ExperimentResults):
         >>> results.estimate("survival", {"reliability": 1}, versus={"reliability": 0}).runs
         20
         """
-        point = point_named(self._cases, "point", point)
-        points = [point]
-        if versus is not None:
-            versus = point_named(self._cases, "versus", versus, like=point)
-            points.append(versus)
-        key, usual_baseline, arm = self.facts.selection(quantity)
-        if baseline != FIRST_CASE:
-            baseline = baseline_named(baseline)
-        if versus is not None and key in CHANGES and not baseline:
-            required_key = CHANGES[key]  # a relative change between two points needs the level at each
-        else:
-            required_key = key
-            baseline = baseline or usual_baseline
-        is_relative = required_key in RELATIVE_QUANTITIES or baseline == FIRST_CASE
-        if versus is not None and is_relative:
-            raise BadInput("versus", versus, f"none, because {quantity} is already relative to {baseline}")
-        for number in points:
-            if reason := self.estimate_table.why_unknown(required_key, number, baseline, arm):
-                origin = f". {self._origin_note}" if self._origin_note else ""
-                raise BadInput("quantity", quantity, f"a quantity that these runs allow; {reason}{origin}")
-        if versus is None:
-            return self.estimate_table.row(key, point, baseline, arm)
-        return self.estimate_table.between(key, point, versus, baseline, arm)
+        return estimate_of(self._cases._replace(origin=self._origin_note), quantity, point, baseline, versus)
 
     @cached_property
     def uncertainty(self) -> Uncertainty | None:
@@ -781,7 +758,7 @@ class Results(ExperimentResults):
         if point is None:
             # On a numeric axis, take the point that the answer describes.
             point = self.facts.described_point if self.facts.axis else 0
-        point = whole_number("point", point)
+        point = position("point", point)
         if point not in self.estimate_table.points:
             raise BadInput(
                 "point", point, f"a design point with completed runs, from 0 to {self.study.size() - 1}"
@@ -909,6 +886,7 @@ class Results(ExperimentResults):
             One row per pair of points and quantity. ``difference`` is ``first`` minus ``second``, with
             ``difference_low`` and ``difference_high``. ``likely_low`` and ``likely_high`` are its 90% interval
             over parameter sets. With more than 12 points, only consecutive ones are compared.
+            Levels over different periods, such as survival to different horizons, have no difference.
 
         Examples
         --------
@@ -973,7 +951,7 @@ class Results(ExperimentResults):
         Raises
         ------
         BadInput
-            If there are more than 500 design points.
+            If there are more than 500 design points, or the outcome covers different periods at them.
 
         Examples
         --------
@@ -996,6 +974,7 @@ class Results(ExperimentResults):
         pandas.DataFrame
             One row per ``parameter``: the ``slope`` per unit with ``low`` and ``high``, and p-values for the
             hypotheses that the effect is constant (``p_same``) and that it is linear (``p_line``).
+            A parameter that changes the period of an outcome such as survival has no row.
 
         Raises
         ------
@@ -1125,7 +1104,7 @@ class Results(ExperimentResults):
         Raises
         ------
         BadInput
-            If there are more than 500 design points.
+            If there are more than 500 design points, or they have different periods.
 
         Examples
         --------
@@ -1280,7 +1259,7 @@ class Results(ExperimentResults):
         -------
         analysis.charts.picture.Picture
             A notebook displays it, and ``save(folder)`` writes its files. It has no files if there are too many
-            arms to plot.
+            arms to plot, nor has the front of cases with different periods.
 
         Raises
         ------
@@ -1297,7 +1276,9 @@ class Results(ExperimentResults):
         if name == "estimates":
             return Picture(self.figure_files())
         if name == "front":
-            return Picture(self._draw_front(outcome) if len(self.estimate_table.points) <= MOST_JOINT else {})
+            points = self.estimate_table.points.values()
+            has_front = len(points) <= MOST_JOINT and len({point.days for point in points}) < 2
+            return Picture(self._draw_front(outcome) if has_front else {})
         return Picture(self._survival.figure(name, self._effects_caption(self.outcome_estimates())))
 
     def _draw_front(self, outcome: str | None) -> dict[str, bytes]:

@@ -28,7 +28,6 @@ from analysis.results.usual_answer import table_numbers
 from analysis.wording.notes import Note, Rank
 from analysis.wording.number_format import NumberFormat
 from analysis.wording.phrases import capital
-from analysis.wording.setting_words import value_name
 from environment.support.formatting import listed
 from experiments.settings.labels import label_of
 from experiments.settings.plain_names import ARRIVAL
@@ -70,7 +69,7 @@ class ThresholdAnswer:
         self._experiment = experiment
         self._factorial = self._experiment.factorial(search.quantity, search.study.baseline)
         self._places = {cell.point: place for place, cell in self._experiment.layout.cells.items()}
-        self._names = {point: value_name(search.setting, value) for point, value in search.tested.items()}
+        self._names = {point: search.labels[point] for point in search.tested}
         self._small = search.measure.small_amount(search.goal)
         gaps = zip(search.tested, search.gaps, strict=True)
         self._gaps = {point: Difference(gap, self._small) for point, gap in gaps}
@@ -129,7 +128,7 @@ class ThresholdAnswer:
         """Return the reference row, in a list that is empty if the threshold is the reference."""
         search = self.search
         if search.rival is not None:
-            label = f"{search.framework_title(search.rival)}, {search.rival_value}"
+            label = search.labels[search.rival]
             return [(TableCase(self._places[search.rival]), Row(label, search.goal, None))]
         if search.threshold.status == REACHED:
             return []

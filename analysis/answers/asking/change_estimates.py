@@ -20,7 +20,7 @@ from analysis.estimation.estimate_table import (
     measured_quantity,
 )
 from analysis.estimation.estimates import NOTHING, Estimate
-from analysis.estimation.estimators import linear_combination
+from analysis.estimation.estimators import have_same_periods, linear_combination
 from analysis.estimation.quantities import ONE_YEAR_SURVIVAL, QUANTITIES, SURVIVAL_TO_HORIZON
 from analysis.estimation.quantity_types import Quantity
 
@@ -74,8 +74,7 @@ class ChangeEstimates:
         """Estimate how a change moves the level of one arm, or the difference between two."""
         before = [self.facts.table.points[point].arms[arm] for point, arm in arms]
         after = [self.after.points[self.changed(point, change)].arms[arm] for point, arm in arms]
-        added, subtracted = _terms_of_change(before, after)
-        return linear_combination(key, added, subtracted)
+        return _change(key, before, after)
 
     def lead_after(self, change: int, arms: Sequence[tuple[int, str]]) -> Estimate:
         """Estimate survival in one arm minus that in another after a change, as one of all the changes."""
@@ -138,8 +137,7 @@ class ChangeEstimates:
         old_arms = self.facts.table.recorded(key, point, selection.baseline, selection.arm)
         new_arms = self.after.recorded(key, changed_point, selection.baseline, selection.arm)
         quantity = measured_quantity(key, self.own_outcomes)
-        added, subtracted = _terms_of_change(list(old_arms.values()), list(new_arms.values()))
-        return before, after, linear_combination(quantity, added, subtracted)
+        return before, after, _change(quantity, [*old_arms.values()], [*new_arms.values()])
 
     def numbers(self, conditions: Sequence[str]) -> Iterator[NumberRow]:
         """Yield the main result, and how far each change moves it. `conditions` are the changes in words."""
@@ -169,11 +167,11 @@ class ChangeEstimates:
             )
 
 
-def _terms_of_change(before: Sequence[Arm], after: Sequence[Arm]) -> tuple[list[Arm], list[Arm]]:
-    """Return the arms to add and those to subtract in (new arm - new baseline) - (old arm - old baseline).
+def _change(key: str | Quantity, before: Sequence[Arm], after: Sequence[Arm]) -> Estimate:
+    """Estimate (new arm - new baseline) - (old arm - old baseline); unknown if the change moves the quantity's period.
 
     `before` and `after` each list an arm, and then its baseline if it has one.
     """
-    added = [after[0], *before[1:]]
-    subtracted = [before[0], *after[1:]]
-    return added, subtracted
+    if not have_same_periods(key, before, after):
+        return NOTHING
+    return linear_combination(key, [after[0], *before[1:]], [before[0], *after[1:]])

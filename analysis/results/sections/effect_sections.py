@@ -22,9 +22,10 @@ from analysis.estimation.estimate_table import ATTACKS, CALIBRATED
 from analysis.estimation.estimates import CONFIDENCE, FEW, FEW_DECIDING_BLOCKS
 from analysis.estimation.heterogeneity import MOST_PERMUTED
 from analysis.estimation.outcome_estimates import improvement_sign
+from analysis.estimation.panel import DifferentPeriods
 from analysis.estimation.point_columns import Row, cell, joined, with_parameters
 from analysis.estimation.quantities import HEADLINE, QUANTITIES
-from analysis.estimation.quantity_text import describe_period, format_measure
+from analysis.estimation.quantity_text import describe_periods, format_measure
 from analysis.estimation.reported import ENDS
 from analysis.estimation.study_tables import DIFFERENCES, headline_view
 from analysis.estimation.survival.hazards import MOST_ROWS as MOST_FITTED
@@ -33,6 +34,7 @@ from analysis.formats.tables import Columns, Table, json_rows, narrow_head
 from analysis.results.sections.reach_text import HALF, describe_target, reach_sentence
 from analysis.wording.effect_words import outcome_note, subject_of
 from analysis.wording.labels import SHORT_NAMES, incentive_level, outcome_subject
+from environment.errors import notice
 from environment.support.formatting import MISSING, filled, fixed, typeset
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.settings.plain_names import INCENTIVE, PLAIN_LEVELS, VIOLATOR
@@ -152,9 +154,17 @@ def build_sections(
         "fitted": MOST_FITTED // 2,
     }
     blanks["comparisons"] = WORDS["comparisons"].format(**blanks)
-    # A section has its own note on what the effect means, and may reverse its sign.
-    made = ((name, frames[name]().drop(columns="effect_label", errors="ignore")) for name in names)
-    sections = [_section(name, frame, sign, blanks) for name, frame in made if len(frame)]
+    sections = []
+    for name in names:
+        try:  # a section has its own note on what the effect means, and may reverse its sign
+            frame = frames[name]().drop(columns="effect_label", errors="ignore")
+        except DifferentPeriods:
+            if len(names) == 1:
+                raise
+            notice(f"the section {name} is left out, because levels over different periods are not compared")
+            continue
+        if len(frame):
+            sections.append(_section(name, frame, sign, blanks))
     caution = outcome_note(effects, estimates.column)
     return [
         replace(each, note=f"{each.note}\n{caution}")
@@ -192,7 +202,7 @@ def _section(name: str, frame: pd.DataFrame, sign: int, blanks: Mapping[str, Any
             note += words["baselines"]
         if blanks["can_add_incentives"]:
             note += words["others"]
-        year = describe_period(float(frame["days"].max()))
+        year = describe_periods(frame["days"])
         columns |= {
             narrow_head(each.head.format(year=year)): partial(format_measure, each)
             for each in HEADLINE

@@ -1,10 +1,12 @@
 """`Results.estimate` takes a case by its label or its settings, as well as by its number."""
 
+import numpy as np
 import pytest
 
 import ceasefire
 from environment.errors import BadInput
 from tests.support.fixed_runs import RELIABILITIES, fixed_sweep
+from tests.support.small_sweep import run_here
 
 SIZE = {"runs": 8, "days": 60, "workers": 1, "figures": False, "progress": False}
 GRID = {
@@ -70,3 +72,47 @@ def test_a_framework_can_be_named_as_it_was_typed_or_printed(tmp_path):
 def test_a_name_that_fits_no_single_case_is_refused_with_the_names_that_would(grid, case, message):
     with pytest.raises(BadInput, match=f"^point.*{message}"):
         grid.estimate("cost", case)
+
+
+@pytest.mark.parametrize("value", [0.0, 1.0, np.float64(1), True])
+def test_the_value_of_a_setting_is_never_read_as_a_position(value):
+    results = fixed_sweep(40)
+    with pytest.raises(BadInput, match="its settings as a dictionary"):
+        results.estimate("survival", value)
+    with pytest.raises(BadInput, match=r"^versus"):
+        results.estimate("survival", 2, versus=value)
+    with pytest.raises(BadInput, match=r"^point"):
+        results.typical(point=value)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "make",
+    [
+        lambda: ceasefire.sweep({"reliability": [0.41, 0.8]}, **SIZE),
+        lambda: ceasefire.sweep({"bad_faith": [0, 0.5], "framework": ["plan", "snapback"]}, **SIZE),
+        lambda: ceasefire.sweep({"named": GRID["named"], "figure": {"ranking": "losses"}}, **SIZE),
+        lambda: ceasefire.compare(**SIZE),
+        lambda: ceasefire.threshold("reliability", matches="snapback", **SIZE),
+    ],
+    ids=["assumed", "moving baselines", "ranking", "comparison", "threshold"],
+)
+def test_every_printed_label_names_the_case_of_its_row(make, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr("experiments.sweep.run_rounds", run_here)
+    results = make()
+    rows = [row for row in results.answer().rows if "(threshold)" not in row[0]]
+    assert len(rows) > 1
+    for label, printed, *_ in rows:
+        level = results.estimate("survival", label).value
+        assert 100 * level == pytest.approx(float(printed.split("%")[0].lstrip("<>")), abs=1), label
+        difference = results.estimate("survival", rows[0][0], versus=label).value
+        assert difference == pytest.approx(results.estimate("survival", rows[0][0]).value - level, abs=0.05)
+
+
+def test_a_baseline_as_the_other_case_gives_the_difference_from_that_baseline():
+    results = fixed_sweep(40)
+    for arm in ("Ukraine alone", "monitoring only"):
+        assert results.estimate("survival", 1, versus=arm) == results.estimate("survival", 1, baseline=arm)
+    with pytest.raises(BadInput, match="names its own baseline"):
+        results.estimate("contribution", "Ukraine alone")
