@@ -21,8 +21,10 @@ BACKSLASH = r"; write a Windows path in single quotes: 'C:\Users\me\own.toml'"
 ESCAPED_PATH = re.compile(r"[^=]*[\b\t\n\f\r][^=]*\.[A-Za-z]{2,7}(:\w+)?")
 r"""A file name in which TOML has read a backslash as an escape, as in "plans\new.toml"."""
 LONGEST_PATH = 1000  # characters that are matched against it
-CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
-"""The codes that command a terminal, or change the direction of the text that follows."""
+CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069\ufffe\uffff]")
+"""The codes that command a terminal or change the direction of the text that follows, and the `NOT_XML`."""
+NOT_XML = re.compile(r"[\ufffe\uffff]")
+"""The characters other than control codes that Word, Excel and SVG files cannot hold."""
 
 
 class CeasefireError(Exception):

@@ -20,6 +20,7 @@ from matplotlib.figure import Figure
 from analysis.answers.exhibit import Exhibit, Part
 from analysis.charts.axes import RESIZABLE, title_of
 from analysis.charts.frame import house_style, printable
+from environment.errors import spell_out_controls
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -135,7 +136,7 @@ class WordDocument:
         caption = self._document.add_paragraph(style=BODY)
         caption.add_run(printable(name)).bold = True
         caption.paragraph_format.keep_with_next = True
-        self._document.add_paragraph(text.strip(), CODE)
+        self._document.add_paragraph(spell_out_controls(text.strip().replace("\r\n", "\n")), CODE)
 
     def add_box(self, answer: Exhibit) -> None:
         """Add an answer, without its advice and its method, as one table with a border."""

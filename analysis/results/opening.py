@@ -10,6 +10,7 @@ from analysis.results.design_results import DesignResult
 from environment.errors import CeasefireError
 from environment.support.user_files import user_path
 from experiments.designs.study import stored_study
+from experiments.storage.finished_copy import announced_state
 from experiments.storage.folder import is_design
 
 if TYPE_CHECKING:
@@ -20,7 +21,7 @@ if TYPE_CHECKING:
 
 def open_result(folder: str | Path) -> Results | ChangeResults | SampledResults:
     """Verify a results folder and return its result, without writing to it or running its author's code."""
-    place = user_path(folder, "folder")
+    place = announced_state(user_path(folder, "folder"))
     if is_design(place):
         return DesignResult(place)
     try:

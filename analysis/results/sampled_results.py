@@ -59,6 +59,7 @@ from environment.errors import BadInput
 from environment.support.user_files import user_path
 from experiments.designs.sampling import OVER_SETS
 from experiments.designs.study import Study, baseline_named
+from experiments.storage.finished_copy import announced_state
 from experiments.storage.old_formats import origin_of
 
 if TYPE_CHECKING:
@@ -113,7 +114,7 @@ class SampledResults(ExperimentResults):
     study: Study
 
     def __init__(self, folder: str | Path) -> None:
-        self._open(open_results(user_path(folder, "folder"), runs_alone=True))
+        self._open(open_results(announced_state(user_path(folder, "folder")), runs_alone=True))
 
     @classmethod
     def from_folder(cls, stored: ResultsFolder) -> SampledResults:

@@ -88,6 +88,7 @@ from experiments.designs.design import FULL
 from experiments.designs.sampling import ASSUMPTIONS, within
 from experiments.designs.study import Study, as_run
 from experiments.settings.plain_names import expanded
+from experiments.storage.finished_copy import announced_state
 from experiments.storage.integrity import has_changes
 from experiments.storage.old_formats import origin_of
 from experiments.storage.points import HEAD
@@ -175,7 +176,7 @@ class Results(ExperimentResults):
     """Reads the runs and those of Ukraine alone again, with the given further columns; None for runs in memory."""
 
     def __init__(self, folder: str | Path) -> None:
-        stored = open_results(user_path(folder, "folder"), runs_alone=True)
+        stored = open_results(announced_state(user_path(folder, "folder")), runs_alone=True)
         if stored.study.sample is not None and stored.study.sample.method != ASSUMPTIONS:
             raise BadInput(
                 "folder",

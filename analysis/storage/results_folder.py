@@ -51,7 +51,6 @@ from experiments.storage.layout import (
     run_file,
 )
 from experiments.storage.lock import describe_holder
-from experiments.storage.manifest import REPORT
 from experiments.storage.old_formats import (
     StoredMean,
     file_of_means,
@@ -441,8 +440,8 @@ def _describe_missing(folder: Path, report: Report, partial: bool | None, runs_a
 
 
 def _matters(fault: Fault) -> bool:
-    """Return whether a fault concerns a file of the sweep, rather than its report or a file that was added.
+    """Return whether a fault concerns a file of the sweep, rather than a file that was added.
 
     A truncated last line of the checksum file does not count, because the file that it named has a fault of its own.
     """
-    return fault.do != MOVE and fault.what != TORN and fault.file.partition("/")[0] != REPORT
+    return fault.do != MOVE and fault.what != TORN

@@ -38,9 +38,18 @@ from environment.errors import BadInput, nearest
 from environment.support.file_limits import limited
 from environment.support.formatting import BRACKETS, exact, fixed
 from experiments.storage.checksums import LedgerEntry, describe_damage, read_ledger
+from experiments.storage.finished_copy import finished_state
 from experiments.storage.folder import read_provenance
 from experiments.storage.integrity import is_inner_folder
-from experiments.storage.layout import CHANGED, EXPLANATION, LEDGER, RUNS, VARIED_FOLDERS, is_shard
+from experiments.storage.layout import (
+    CHANGED,
+    EXPLANATION,
+    LEDGER,
+    QUARANTINE,
+    RUNS,
+    VARIED_FOLDERS,
+    is_shard,
+)
 from experiments.storage.manifest import REPORT
 from experiments.storage.old_formats import origin_of
 from experiments.versioning.identity import SEMANTICS
@@ -194,10 +203,12 @@ def trace(report: Path, number: NamedEstimate) -> Traced:
     if files_of_paper(report):
         return _trace_paper(report, number)
     folder = report.absolute().parent
+    if folder.name == QUARANTINE:  # a report that a later one has replaced
+        folder = folder.parent
     if not (folder / "ledger").is_file():
         allowed = f"a report inside its results folder (the parent of {report} contains no runs)"
         raise BadInput("--report", str(report), allowed)
-    stored, selector = open_unchecked(folder), Selector.parse(number.source)
+    stored, selector = open_unchecked(finished_state(folder)), Selector.parse(number.source)
     shards = tuple(_runs_behind(stored))
     is_briefing = selector.file == BRIEFING_TABLE
     is_earlier = not (is_briefing or LINE in dict(selector.row))

@@ -32,7 +32,10 @@ from environment.support.spellings import NAME, as_kind, as_name
 MAX_ITEMS = 64  # names in one list
 
 Line = Annotated[
-    str, StringConstraints(strip_whitespace=True, min_length=1, max_length=600, pattern=r"^[^\p{Cc}]*$")
+    str,
+    StringConstraints(
+        strip_whitespace=True, min_length=1, max_length=600, pattern=r"^[^\p{Cc}\x{FFFE}\x{FFFF}]*$"
+    ),
 ]
 
 

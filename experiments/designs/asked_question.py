@@ -10,7 +10,7 @@ from __future__ import annotations
 import unicodedata
 from typing import TYPE_CHECKING
 
-from environment.errors import BadInput
+from environment.errors import NOT_XML, BadInput
 from environment.support.formatting import listed
 
 if TYPE_CHECKING:
@@ -35,7 +35,7 @@ def checked_question(question: object) -> str:
         return ""
     line = " ".join(question.split()) if isinstance(question, str) else ""
     has_controls = any(unicodedata.category(letter) in ("Cc", "Cs") for letter in line)
-    if not line or has_controls or len(line) > LONGEST_QUESTION:
+    if not line or has_controls or NOT_XML.search(line) or len(line) > LONGEST_QUESTION:
         allowed = f"a text of at most {LONGEST_QUESTION:,} characters, without control characters"
         raise BadInput("question", question, allowed)
     return line

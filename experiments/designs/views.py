@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from typing import Any, NamedTuple
 
-from environment.errors import BadInput
+from environment.errors import NOT_XML, BadInput
 from environment.support.readings import only_reading
 from environment.support.spellings import as_kind
 from experiments.designs.study import Study, answer_title, parse_study
@@ -54,7 +54,7 @@ def checked_views(given: Sequence[GivenView], study: Study) -> dict[str, dict[st
         raise BadInput("study", study.name, f"with {OPTION}, options without a factor called {VIEW}")
     views: dict[str, dict[str, Any]] = {}
     for view in given:
-        if view.name in views or not NAME.fullmatch(view.name):
+        if view.name in views or not NAME.fullmatch(view.name) or NOT_XML.search(view.name):
             allowed = (
                 "a name of its own for each view, without semicolons and quotes, of at most 64 characters"
             )

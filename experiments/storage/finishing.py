@@ -11,6 +11,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from experiments.storage.checksums import FINISHED, append_entry, describe_damage, runs_digest, scan_ledger
+from experiments.storage.finished_copy import remove_finished_copy
 from experiments.storage.folder import discard_file, rewrite_ledger, store_files
 from experiments.storage.layout import PRESENTED
 
@@ -20,6 +21,7 @@ def mark_finished(folder: Path) -> None:
     scan = scan_ledger(folder)
     if not scan.is_marked_finished:
         append_entry(folder, FINISHED, 0, runs_digest(scan.entries))
+    remove_finished_copy(folder)
 
 
 def replace_answer(folder: Path, files: Mapping[str, bytes]) -> None:

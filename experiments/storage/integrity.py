@@ -23,6 +23,7 @@ from experiments.storage.layout import (
     ANSWER_FILES,
     CHANGED,
     FAILURES,
+    FINISHED_COPY,
     LEDGER,
     NAME,
     RECORDS,
@@ -36,7 +37,8 @@ from experiments.storage.layout import (
     shard_name,
 )
 from experiments.storage.lock import LEASE, is_locked
-from experiments.storage.manifest import REPORT, UNLISTED, manifest_flaws, results_digest
+from experiments.storage.manifest import REPORT, UNLISTED, manifest_flaws
+from experiments.storage.report_basis import describes
 from experiments.storage.store import failure_file
 
 FIGURES = "figures"
@@ -121,8 +123,8 @@ def inspect_folder(folder: Path, *, further: bool = True) -> Report:
         name for name in names if _check_file(folder, scan.entries[name], report, advice, decodes=further)
     }
     _check_design(folder, scan, intact, report, advice)
-    _check_report(folder, scan.entries, report, advice)
     if further:
+        _check_report(folder, scan.entries, report, advice)
         _check_further(folder, scan.further, report)
     if further and has_search(folder):
         _check_search(folder, report)
@@ -199,14 +201,6 @@ def inspect_with_changes(folder: Path) -> Report:
     return report
 
 
-def reported_digest(folder: Path, entries: Mapping[str, LedgerEntry]) -> str:
-    """Return the digest of the runs that a folder's report describes, including those of a what-if."""
-    own = results_digest(entries)
-    if not (has_changes(folder) and (folder / CHANGED / LEDGER).is_file()):
-        return own
-    return hashlib.sha256((own + results_digest(scan_ledger(folder / CHANGED).entries)).encode()).hexdigest()
-
-
 def shards_digest(folder: Path) -> str:
     """Return a digest of a folder's runs and those of its what-if, which does not depend on the question asked."""
     checksums: list[str] = []
@@ -222,7 +216,14 @@ def _check_report(folder: Path, entries: Mapping[str, LedgerEntry], report: Repo
     place = folder / REPORT
     if place.is_symlink() or place.is_file() or contents(place):
         again = f"move {place} elsewhere, then {advice.report(partial=not report.finished)}"
-        for name, what in manifest_flaws(place, reported_digest(folder, entries)):
+        states = {folder: entries}
+        if (folder / FINISHED_COPY / LEDGER).is_file():
+            states[folder / FINISHED_COPY] = scan_ledger(folder / FINISHED_COPY).entries
+
+        def is_current(manifest: Mapping[str, Any]) -> bool:
+            return any(describes(manifest, *state) for state in states.items())
+
+        for name, what in manifest_flaws(place, is_current):
             if what == UNLISTED:
                 report.unchecked.append(name)
             else:

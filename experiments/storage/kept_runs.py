@@ -10,7 +10,7 @@ from environment.errors import BadInput
 from experiments.running.plan import REUSE_KEY
 from experiments.storage.checksums import scan_ledger
 from experiments.storage.folder import read_provenance
-from experiments.storage.layout import LEDGER, SEARCH, is_shard
+from experiments.storage.layout import EARLIER, LEDGER, SEARCH, is_shard
 from experiments.storage.resume import earlier_shards
 
 
@@ -18,6 +18,8 @@ def count_kept_runs(folder: Path) -> int:
     """Return the number of runs that are recorded in a folder and in its subfolders, such as that of a what-if."""
     count = 0
     for ledger in folder.rglob(LEDGER):
+        if EARLIER in ledger.relative_to(folder).parts:  # a copy of runs that have been set aside
+            continue
         with suppress(BadInput, OSError):  # a user's file or folder of that name
             scan = scan_ledger(ledger.parent)
             count += sum(entry["rows"] for name, entry in scan.entries.items() if is_shard(name))

@@ -52,6 +52,8 @@ LEFTOVER = re.compile(
 """Matches what an interrupted command leaves in ``.tmp``: a partial file, a copied shard, a merged part or a report."""
 EARLIER = "earlier"
 """Subfolder that keeps existing shards while a sweep is extended with more runs or points."""
+FINISHED_COPY = f"{EARLIER}/finished"
+"""Subfolder with the last finished state of a folder that is being extended (`finished_copy`)."""
 PARTS = "parts"
 """Subfolder for the results of a job array's parts, until they are merged."""
 BASELINES = "baselines"

@@ -70,6 +70,7 @@ class FolderLock:
 def _sign(lease: int) -> None:
     """Write this process's identity into the lock file, after the first byte, which Windows makes unreadable."""
     since = datetime.now(UTC).isoformat(timespec="seconds")
+    os.ftruncate(lease, 0)  # a killed writer leaves its own
     os.write(lease, f" {MARK} of process {os.getpid()} on {socket.gethostname()} since {since}".encode())
 
 

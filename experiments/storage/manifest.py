@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path, PurePosixPath
 from typing import Any
 
@@ -12,6 +12,7 @@ from environment.support.file_limits import limited, read_json
 from experiments.storage.checksums import DIGEST, LedgerEntry
 from experiments.storage.copied_files import is_ignored, original_bytes
 from experiments.storage.layout import is_safe, is_shard
+from packaging_support.names import VERSION
 
 REPORT, MANIFEST = "report", "manifest.json"
 MARK = "ceasefire report"
@@ -28,18 +29,18 @@ def results_digest(entries: Mapping[str, LedgerEntry]) -> str:
     return hashlib.sha256(json.dumps(lines).encode()).hexdigest()
 
 
-def manifest_text(files: Mapping[str, bytes], results: str) -> bytes:
+def manifest_text(files: Mapping[str, bytes], basis: Mapping[str, str]) -> bytes:
     """Return the JSON content of a report's manifest.
 
     Parameters
     ----------
     files
         Every other file of the report, by name.
-    results
-        The `results_digest` of the runs that the report describes.
+    basis
+        The digests of the runs that the report describes (`report_basis`).
     """
     digests = {name: hashlib.sha256(files[name]).hexdigest() for name in sorted(files)}
-    content = {"what": MARK, "results": results, "files": digests}
+    content = {"what": MARK, "release": VERSION, **basis, "files": digests}
     return (json.dumps(content, indent=1) + "\n").encode()
 
 
@@ -55,15 +56,17 @@ def read_manifest(folder: Path) -> dict[str, Any] | None:
     return dict(content) if sound else None
 
 
-def manifest_flaws(folder: Path, results: str) -> Iterator[tuple[str, str]]:
+def manifest_flaws(
+    folder: Path, is_current: Callable[[Mapping[str, Any]], bool]
+) -> Iterator[tuple[str, str]]:
     """Compare a report with its manifest, and yield ``(file, problem)`` for each mismatch.
 
     Parameters
     ----------
     folder
         The report's folder.
-    results
-        The current `results_digest` of the results folder.
+    is_current
+        Returns whether a manifest describes the runs that are now stored.
     """
     if folder.is_symlink() or not folder.is_dir():
         yield REPORT, "is not a folder"
@@ -72,7 +75,7 @@ def manifest_flaws(folder: Path, results: str) -> Iterator[tuple[str, str]]:
     if manifest is None:
         yield f"{REPORT}/{MANIFEST}", "is missing or is not a valid report manifest"
         return
-    if manifest["results"] != results:
+    if not is_current(manifest):
         yield f"{REPORT}/{MANIFEST}", "describes different runs from those now stored"
     for name, digest in manifest["files"].items():
         if is_safe(folder, name) and (flaw := _flaw(folder / name, digest)):

@@ -20,6 +20,27 @@ def quarantine(folder: Path, name: str) -> str | None:
     """Move a file to the quarantine folder and return its new path, or None if it does not exist."""
     if not os.path.lexists(folder / name):
         return None
+    target = _free_name(folder, name)
+    move(folder / name, folder / target)
+    flush_folder(folder / QUARANTINE)
+    return target
+
+
+def quarantine_contents(folder: Path, tree: Path, name: str) -> Path:
+    """Move the contents of a folder, or of a tree within it, to a subfolder of its quarantine, and return that."""
+    target = folder / _free_name(folder, name)
+    if tree != folder:
+        move(tree, target)
+    else:
+        target.mkdir()
+        for path in sorted({*tree.iterdir()} - {folder / QUARANTINE}):
+            move(path, target / path.name)
+    flush_folder(folder / QUARANTINE)
+    return target
+
+
+def _free_name(folder: Path, name: str) -> str:
+    """Return an unused path in a folder's quarantine, which is created if necessary."""
     (folder / QUARANTINE).mkdir(exist_ok=True)
     flat_name = name.replace("/", "-")
     while len(os.fsencode(flat_name)) > LONGEST_NAME:
@@ -29,8 +50,6 @@ def quarantine(folder: Path, name: str) -> str | None:
     while os.path.lexists(folder / target):
         number += 1
         target = f"{QUARANTINE}/{flat_name}-{number}"
-    move(folder / name, folder / target)
-    flush_folder(folder / QUARANTINE)
     return target
 
 

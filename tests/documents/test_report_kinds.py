@@ -120,6 +120,32 @@ def test_different_cases_have_different_names_and_macros():
         assert len({*names}) == len({*macros(names).values()}) == len(rows)
 
 
+def test_a_name_follows_from_its_label_and_not_from_its_position():
+    labels = [
+        "слабка",
+        "сильна",
+        "план А",
+        "план Б",
+        "< 24 h",
+        "> 24 h",
+        "a b",
+        "a_b",
+        "弱",
+        "强",
+        "Ukraine alone",
+    ]
+
+    def macros_by_label(order):
+        study = parse_study({"named": {"option": {label: {"troops": 1000} for label in order}}}, "test")
+        rows = [NumberRow({"option": label}, "", "%", Estimate(), key="survival") for label in order]
+        return dict(zip(order, macros(map(NumberNames(study).name, rows)).items(), strict=True))
+
+    named = macros_by_label(labels)
+    assert named["слабка"] == ("study.survival.slabka", "CfStudySurvivalAtSlabka")
+    for seed in range(5):
+        assert macros_by_label(random.Random(seed).sample(labels, len(labels))) == named
+
+
 def test_a_printed_value_finds_its_number_and_a_name_never_has_two_values():
     share = number("study.survival.1", 0.7168, digits=2, in_percent=True)
     rate = number("study.major_attacks.1", 71.7, digits=0)

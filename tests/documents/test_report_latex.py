@@ -28,6 +28,11 @@ def test_a_table_with_cyrillic_letters_names_the_font_encoding_that_it_needs():
         assert (r"\usepackage[T2A]{fontenc}" in first_line) == needed
 
 
+def test_a_long_table_has_one_caption_and_so_one_entry_in_the_list_of_tables():
+    source = latex_floats(exhibit(40), "places", "study")
+    assert (source.count(r"\begin{table}"), source.count(r"\caption"), source.count("Continued")) == (3, 1, 2)
+
+
 @pytest.mark.long
 @pytest.mark.skipif(not (IN_CI or shutil.which("pdflatex")), reason="needs pdflatex with booktabs")
 def test_three_reports_compile_in_one_document_without_overflow(reported, tmp_path):

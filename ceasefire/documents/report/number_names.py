@@ -5,14 +5,17 @@ A difference adds ``.vs.`` and what tells the case from which it starts, as in `
 
 from __future__ import annotations
 
+import hashlib
 import math
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
+from string import ascii_lowercase
 from typing import Any, NamedTuple
+from unicodedata import normalize
 
 from analysis.answers.number_rows import PERCENT, POINTS, Case, NumberRow
 from analysis.estimation.vocabulary import BASELINES
-from analysis.wording.named_numbers import VERSUS, NamedEstimate, Selector, name_of, number, part_of
+from analysis.wording.named_numbers import VERSUS, NamedEstimate, Selector, macro, name_of, number, part_of
 from analysis.wording.number_format import NumberFormat
 from analysis.wording.phrases import OVER_SETS, monte_carlo
 from environment.support.formatting import exact
@@ -24,6 +27,12 @@ LINE = "line"
 """What locates a number in its table: the line of the CSV file, where the headings are the first."""
 MOST_NAMED = 2000
 """The number of rows of a table that are named."""
+MARK_LETTERS = 5
+LATIN = "a b v h g d e ie zh z y i i i k l m n o p r s t u f kh ts ch sh shch iu ia e y e".split()  # noqa: SIM905
+ROMANISED = str.maketrans("", "", "ьъ") | {
+    ord(letter): latin for letter, latin in zip("абвгґдеєжзиіїйклмнопрстуфхцчшщюяёыэ", LATIN, strict=True)
+}
+"""The Latin form of each Cyrillic letter, after Ukraine's official system."""
 
 
 class NumberNames:
@@ -35,7 +44,7 @@ class NumberNames:
         self._names_factors = len(varied) > 1
         self._shows_framework = "framework" in varied or not varied
         self._implied = {key for row, full in study.columns()[:1] for key in full if key not in row}
-        self._numbered = _numbered_labels(study)
+        self._labels = _parts_of_labels(study)
 
     def name(self, row: NumberRow) -> str:
         """Return the name of a number."""
@@ -64,22 +73,31 @@ class NumberNames:
     def _text(self, value: Any) -> str:
         if isinstance(value, float):
             return exact(value)
-        return part_of(self._numbered.get(str(value), value))
+        return self._labels.get(str(value)) or part_of(value)
 
 
-def _numbered_labels(study: Study) -> dict[str, str]:
-    """Add a number to the labels that would give one name, such as "< 24 h" and "> 24 h", or that of a baseline."""
-    labels = dict.fromkeys(value for row in study.grid() for value in row.values() if isinstance(value, str))
-    alike: dict[str, list[str]] = defaultdict(list)
-    for label in labels:
-        alike[part_of(label)].append(label)
-    taken = {part_of(""), *map(part_of, BASELINES)}
+def _parts_of_labels(study: Study) -> dict[str, str]:
+    """Return the part of a name for each label, which does not depend on the order of the cases.
+
+    Labels that would give one macro, such as "< 24 h" and "> 24 h", or that of a baseline, end in their `_mark`.
+    """
+    labels = {value for row in study.grid() for value in row.values() if isinstance(value, str)}
+    parts = {label: part_of(normalize("NFC", label).lower().translate(ROMANISED)) for label in labels}
+    uses = Counter(_macro_of(part) for part in (*parts.values(), "", *BASELINES))
     return {
-        label: f"{label}-{position}"
-        for part, group in alike.items()
-        if len(group) > 1 or part in taken
-        for position, label in enumerate(group, 1)
+        label: part if uses[_macro_of(part)] == 1 else part_of(f"{part}-{_mark(label)}")
+        for label, part in parts.items()
     }
+
+
+def _macro_of(part: str) -> str:
+    return macro(name_of("study", "quantity", part))
+
+
+def _mark(label: str) -> str:
+    """Return a few letters that follow from a label."""
+    digest = hashlib.sha256(label.encode(errors="replace")).digest()
+    return "".join(ascii_lowercase[byte % len(ascii_lowercase)] for byte in digest[:MARK_LETTERS])
 
 
 class _Kind(NamedTuple):

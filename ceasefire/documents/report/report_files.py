@@ -30,12 +30,14 @@ from ceasefire.documents.report.ro_crate import CRATE, check_licence, crate_json
 from ceasefire.documents.report.sections import Section, by_name, folder_result, sections_of
 from ceasefire.documents.report.table_files import table_files
 from environment.errors import BadInput
-from experiments.running.progress import MANY, if_long
-from experiments.storage.integrity import reported_digest
+from experiments.running.progress import MANY, if_long, say
+from experiments.storage.finished_copy import announced_state
 from experiments.storage.layout import BASELINES, REPORT_DRAFT, RUNS, TEMPORARY
 from experiments.storage.lock import FolderLock
 from experiments.storage.manifest import MANIFEST, REPORT, manifest_text, read_manifest
-from experiments.storage.quarantine import rescue_others, unchanged_files
+from experiments.storage.quarantine import quarantine_contents, rescue_others, unchanged_files
+from experiments.storage.report_basis import describes, report_basis
+from packaging_support.names import VERSION
 
 HERE = Path(__file__).parent
 HTML, PDF = "report.html", "report.pdf"
@@ -62,7 +64,8 @@ def write_report(
     folder
         The results folder.
     out
-        The output folder, by default ``report/`` in the results folder. An earlier report is replaced.
+        The output folder, by default ``report/`` in the results folder. An earlier report is replaced, as
+        `place_report` describes.
     partial
         Whether to allow an unfinished sweep.
     licence
@@ -82,7 +85,7 @@ def write_report(
     target = out or folder / REPORT
     if out is not None:
         _check_out(target)
-    stored = open_results(folder, partial)
+    stored = open_results(folder if partial else announced_state(folder), partial)
     if out is None and (target.is_symlink() or read_manifest(target) is None):  # not an earlier report
         _check_out(target)
     result = folder_result(stored)
@@ -95,7 +98,7 @@ def write_report(
     files |= number_files(numbers, scoped=True)
     if find_spec("rocrate") is not None:
         files[CRATE] = crate_json(stored, commands, sections, files, licence)
-    return ReportFiles(target, place_report(stored, files, out), text, sections, numbers)
+    return ReportFiles(target, place_report(stored, files, out, folder), text, sections, numbers)
 
 
 def _commands(stored: ResultsFolder, result: Result | None, licence: str) -> ReplayCommands:
@@ -164,16 +167,24 @@ def _shown(section: Section) -> dict[str, Any]:
 
 
 def place_report(
-    stored: ResultsFolder, files: Mapping[str, bytes], out: Path | None = None
+    stored: ResultsFolder, files: Mapping[str, bytes], out: Path | None = None, home: Path | None = None
 ) -> dict[str, bytes]:
-    """Write a report's files and manifest atomically, by default into the results folder, and return them.
+    """Write a report's files and manifest atomically, to `out` or into the results folder, and return them.
 
-    Files that were added to an earlier report, or changed in it, go to quarantine.
+    An earlier report goes to quarantine if it cannot be made again: another release wrote it, or it describes other
+    runs. Otherwise only the files that were added to it or changed in it do.
+    `home` is the results folder, if `stored` is the copy of its finished state.
     """
-    every = {**files, MANIFEST: manifest_text(files, reported_digest(stored.folder, stored.entries))}
-    folder = stored.folder
+    every = {**files, MANIFEST: manifest_text(files, report_basis(stored.folder, stored.entries))}
+    folder = home or stored.folder
     target = out or folder / REPORT
     with nullcontext() if out else FolderLock(folder):
+        earlier = read_manifest(target)
+        if earlier and not (
+            earlier.get("release") == VERSION and describes(earlier, stored.folder, stored.entries)
+        ):
+            kept = quarantine_contents(out or folder, target, REPORT)
+            say(f"the earlier report is from another release or other runs; moved to {kept}")
         aside = folder / TEMPORARY if out is None else out.absolute().parent
         rescue_others(out or folder, target, _written_files(target))
         place_whole(target, every, aside, REPORT_DRAFT)

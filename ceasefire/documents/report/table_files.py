@@ -47,7 +47,8 @@ def latex_floats(exhibit: Exhibit, name: str, study: str) -> str:
         for part in batched(rows, FLOAT_ROWS):
             body = f"{opening}\n\\smallskip\\centering\n{_fitted(heads, part)}"
             floats.append(f"\\begin{{table}}[htbp]\n{body}\\end{{table}}\n")
-            opening = f"\\addtocounter{{table}}{{-1}}\\caption[]{{{latex_text(title)} Continued.}}"
+            # A second caption would list the table again, and repeat its link target.
+            opening = f"\\tablename~\\thetable: {latex_text(title)} Continued.\\par"
     return _with_packages("".join(floats))
 
 

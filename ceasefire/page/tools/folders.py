@@ -23,6 +23,7 @@ from ceasefire.page.tools.folder_list import MOST_FOLDERS, folder_of
 from ceasefire.page.tools.folder_runs import replay_request, watchable_cases
 from ceasefire.page.tools.setting_list import SURVIVAL_LABELS
 from environment.errors import BadInput, CeasefireError, FolderInUse
+from experiments.storage.finished_copy import finished_state
 from experiments.storage.folder import read_provenance
 from experiments.storage.integrity import is_finished
 
@@ -38,7 +39,7 @@ def stored_answer(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
     """
     folder = folder_of(root, data.get("folder"))
     state = _state(folder)
-    results, provenance = _opened(folder, state), read_provenance(folder) or {}
+    results, provenance = _opened(folder, state), _provenance(folder)
     quantities, about = _quantities(results, provenance), data.get("about")
     found: dict[str, Any] = {
         "state": state,
@@ -77,7 +78,7 @@ def stored_run(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
     """Return the `replay_request` for a run of a ``folder``, with its `folder_state`."""
     folder = folder_of(root, data.get("folder"))
     state = _state(folder)
-    return replay_request(_opened(folder, state), read_provenance(folder) or {}, data) | {"state": state}
+    return replay_request(_opened(folder, state), _provenance(folder), data) | {"state": state}
 
 
 def folder_state(root: Path, data: Mapping[str, Any]) -> dict[str, str]:
@@ -86,6 +87,10 @@ def folder_state(root: Path, data: Mapping[str, Any]) -> dict[str, str]:
         return {"state": _state(folder_of(root, data.get("folder")))}
     except CeasefireError:
         return {"state": ""}
+
+
+def _provenance(folder: Path) -> Mapping[str, Any]:
+    return read_provenance(finished_state(folder)) or {}
 
 
 def _state(folder: Path) -> str:

@@ -27,7 +27,7 @@ from experiments.storage.finishing import replace_answer
 from experiments.storage.folder import store_file
 from experiments.storage.integrity import inspect_folder
 from experiments.storage.layout import PRESENTED
-from experiments.storage.lock import FolderLock
+from experiments.storage.lock import LEASE, MARK, FolderLock, describe_holder
 from experiments.storage.store import load
 from experiments.versioning.identity import SEMANTICS
 from tests.support.command_line import printed
@@ -621,3 +621,10 @@ def test_the_command_stops_by_precision_and_says_so(tmp_path):
     sizes = load(tmp_path / "out", ["arm", "point"]).groupby(["arm", "point"], observed=True).size()
     assert sizes.min() == 800 and sizes.max() == 804, "the wider row goes on, and the other stops"
     assert "(800 to 804 runs at fixed parameters, seed 14)" in " ".join(text.split())
+
+
+def test_the_lock_names_only_the_present_writer(tmp_path):
+    (tmp_path / LEASE).write_text(f" {MARK} of process 1 on {'a long name ' * 30}that was killed", "utf-8")
+    with FolderLock(tmp_path):
+        message = describe_holder(tmp_path)
+    assert f"process {os.getpid()} on" in message and "killed" not in message
