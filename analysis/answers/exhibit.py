@@ -144,10 +144,15 @@ class Exhibit:
 
     @property
     def conditions(self) -> list[str]:
-        """The warnings, and then the labelled assumptions and settings, which a chart and its caption repeat."""
+        """The warnings, and then the labelled assumptions and settings, which the caption of a table repeats."""
         rests_on = f"Rests on: {' '.join(self.rests_on)}" if self.rests_on else ""
         given = f"Given: {'; '.join(self.given)}." if self.given else ""
         return [line for line in (*self.warnings, rests_on, given) if line]
+
+    @property
+    def figure_notes(self) -> list[str]:
+        """The `conditions` and the caveats, which a chart and its caption repeat."""
+        return [*dict.fromkeys([*self.warnings, *self.caveats, *self.conditions])]
 
     def with_question(self, question: str) -> Self:
         """Return the exhibit under another title."""

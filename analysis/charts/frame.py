@@ -26,6 +26,7 @@ from matplotlib.ticker import PercentFormatter
 from matplotlib.transforms import ScaledTranslation
 
 from analysis.charts.colours import BLACK, GREEN, GREY, PURPLE, SKY, Colour
+from analysis.wording.figure_notes import exhibit_notes
 from environment.support.formatting import exact_digits
 from experiments.running.progress import MANY, if_long
 
@@ -41,6 +42,7 @@ VIOLATOR_LINES = {
 }  # fmt: skip
 """Colour, line style and marker for each level of Russia's incentive to attack."""
 NOT_A_FORECAST = "These are model results, not a forecast."
+LETTERS_PER_INCH = 16
 POINT = "point-"
 """Prefix of the id of an SVG group that represents one data point."""
 STYLE: Any = {
@@ -114,9 +116,11 @@ def caption_below(figure: Figure, text: str, letters: int = 0, size: float = 7) 
     figure.supxlabel(lines, fontsize=size, ha="left", x=0.01, color=GREY)
 
 
-def mark_as_model(axes: Axes, warnings: Sequence[str] = ()) -> Axes:
-    """Write `NOT_A_FORECAST` and any warnings below the x label of a plot that has no notes, and return the axes."""
-    text, below = "\n".join([NOT_A_FORECAST, *warnings]), ("axes fraction", axes.xaxis.label)
+def mark_as_model(axes: Axes) -> Axes:
+    """Write the exhibit's notes and `NOT_A_FORECAST` below the x label of a plot without a heading; return the axes."""
+    inches = axes.bbox.width / axes.figure.dpi
+    text = textwrap.fill(plain(" ".join([*exhibit_notes(), NOT_A_FORECAST])), int(LETTERS_PER_INCH * inches))
+    below = ("axes fraction", axes.xaxis.label)
     axes.annotate(text, (0, 0), (0, -4), below, "offset points", va="top", fontsize=8, color=GREY)
     return axes
 

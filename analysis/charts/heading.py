@@ -2,10 +2,7 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterable, Iterator, Sequence
-from contextlib import contextmanager
-from contextvars import ContextVar
+from collections.abc import Sequence
 from functools import lru_cache, partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -17,7 +14,8 @@ from matplotlib.transforms import Bbox, ScaledTranslation, blended_transform_fac
 from analysis.charts.axes import fills_figure
 from analysis.charts.colours import GREY
 from analysis.charts.frame import NOT_A_FORECAST, plain
-from analysis.wording.notes import NO_FORECAST, Note, Restatement, in_brief
+from analysis.wording.figure_notes import exhibit_notes, own_notes
+from analysis.wording.notes import NO_FORECAST, in_brief
 from analysis.wording.phrases import capital
 
 if TYPE_CHECKING:
@@ -41,32 +39,6 @@ AXIS_HEIGHT = 0.7
 """The room in inches for the ticks and the label of a horizontal axis."""
 NOTES = "notes"
 """The id of the text below a plot."""
-LABELS = re.compile(r"^(Rests on|Given): ")
-SENTENCE_END = re.compile(r"(?<=\.) (?=[A-Z“])")
-
-_SAID_ABOVE: ContextVar[str] = ContextVar("said_above", default="")
-
-
-@contextmanager
-def below_exhibit(lines: Sequence[str]) -> Iterator[None]:
-    """Leave out of the notes of any chart that is drawn within the block what the `lines` of an exhibit say."""
-    token = _SAID_ABOVE.set(f"{' '.join(lines)} {'; '.join(lines)}")
-    try:
-        yield
-    finally:
-        _SAID_ABOVE.reset(token)
-
-
-def not_said_above(notes: Iterable[str]) -> list[str]:
-    """Return the notes that a chart needs, which are all unless it is drawn `below_exhibit`."""
-    return [note for note in notes if not _is_said_above(note)]
-
-
-def _is_said_above(note: str) -> bool:
-    if isinstance(note, Restatement):
-        return bool(_SAID_ABOVE.get())
-    sentences = SENTENCE_END.split(LABELS.sub("", Note.of(note).brief))
-    return all(sentence.removesuffix(".") in _SAID_ABOVE.get() for sentence in sentences)
 
 
 class Heading(NamedTuple):
@@ -78,16 +50,16 @@ class Heading(NamedTuple):
 
     @classmethod
     def of(cls, finding: str, notes: Sequence[str], width: float) -> Heading:
-        """Wrap a finding and brief notes to a width in inches."""
+        """Wrap a finding, a chart's own notes and those of its exhibit to a width in inches."""
         finding = capital(finding)
-        sentences = in_brief(note for note in not_said_above(notes) if note != NO_FORECAST)
+        sentences = in_brief(note for note in own_notes(notes) if note != NO_FORECAST)
         for size in TITLE_SIZES:
             title = _wrap(finding, width, size, "bold")
             if len(title) <= TITLE_LINES:
                 break
         if len(title) == TITLE_LINES and 4 * len(title[1]) < len(title[0]):  # no word stands alone
             title = _wrap(finding, 0.85 * width, size, "bold")
-        paragraph = " ".join(dict.fromkeys([*sentences, NOT_A_FORECAST]))
+        paragraph = " ".join(dict.fromkeys([*sentences, *exhibit_notes(), NOT_A_FORECAST]))
         return cls(title, size, _wrap(paragraph, width, NOTE_SIZE, "normal"))
 
 

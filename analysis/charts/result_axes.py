@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from analysis.charts.axes import axes_or_new
 from analysis.charts.frame import plain
-from analysis.charts.heading import add_heading
+from analysis.charts.heading import add_heading, heading_height
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -18,7 +18,7 @@ LABEL_WIDTH = 70
 
 def row_axes(ax: Axes | None, labels: Sequence[str]) -> Axes:
     """Return axes with one labelled row for each item, the first at the top."""
-    axes = axes_or_new(ax, (8.4, 1.7 + 0.3 * max(len(labels), 3)))
+    axes = axes_or_new(ax, (8.4, 1.1 + 0.3 * max(len(labels), 3) + heading_height("A finding", [])))
     axes.set_yticks(range(len(labels)), [plain(label) for label in labels], fontsize=9)
     axes.set_ylim(len(labels) - 0.4, -0.6)
     axes.tick_params(axis="y", length=0)

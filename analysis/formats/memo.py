@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.reproduction import Reproduction
-from analysis.charts.heading import below_exhibit
 from analysis.formats.word_document import BODY, GAP, HEADING, ITEM, TITLE, WordDocument, text_height
+from analysis.wording.figure_notes import below_exhibit
 from environment.errors import BadInput
 from environment.support.formatting import listed
 from environment.support.user_files import user_path, write_file, write_new_file

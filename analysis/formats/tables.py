@@ -15,8 +15,9 @@ import pandas as pd
 from analysis.estimation.point_columns import Row, joined
 from analysis.formats.latex_signs import SIGNS
 from analysis.formats.table_files import csv_text
+from analysis.wording.figure_notes import exhibit_notes, own_notes
 from analysis.wording.named_numbers import NamedEstimate, finite
-from analysis.wording.notes import ADVICE, Note, Rank, in_brief
+from analysis.wording.notes import ADVICE, NO_FORECAST, Note, Rank, in_brief
 from environment.errors import BadInput
 from environment.support.formatting import aligned
 
@@ -245,10 +246,14 @@ def latex_text(text: object) -> str:
 
 
 def caption_text(sentences: Iterable[str], latex: bool) -> str:
-    """Join the sentences of a caption, as plain text or for LaTeX. Caveats are brief, and advice is left out."""
-    notes = [Note.of(sentence) for sentence in sentences if sentence]
+    """Join the sentences of a caption, and the notes of its exhibit, as plain text or for LaTeX.
+
+    Caveats are brief, and advice is left out.
+    """
+    notes = [Note.of(sentence) for sentence in own_notes(sentences) if sentence and sentence != NO_FORECAST]
     definitions = [note for note in notes if note.rank > Rank.CAVEAT and note.topic != ADVICE]
-    text = " ".join([*in_brief(note for note in notes if note.rank <= Rank.CAVEAT), *definitions])
+    caveats = in_brief(note for note in notes if note.rank <= Rank.CAVEAT)
+    text = " ".join([*caveats, *definitions, *exhibit_notes(), NO_FORECAST])
     return latex_text(text) if latex else text
 
 

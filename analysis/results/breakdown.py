@@ -13,7 +13,6 @@ from analysis.charts.factor_chart import FactorChart
 from analysis.estimation.factorial import DesignCell, Factor, Layout, Place
 from analysis.estimation.reported import NOTHING, Estimate
 from analysis.formats.tables import Table, text_table
-from analysis.results.plots.quantity_chart import ChartKind
 from analysis.results.quantity_results import QuantityResults
 
 MOST_COLUMNS = 4
@@ -62,9 +61,6 @@ class Breakdown(QuantityResults):
         return text_table(
             [self._by.head, *map(exhibit.case_name, self._cases), *exhibit.baselines], "lr", rows
         )
-
-    def _chart_notes(self, chart: FactorChart, kind: ChartKind) -> list[str]:
-        return [*super()._chart_notes(chart, kind), *self._exhibit.notes()]
 
     def _chart(self, paired: bool) -> FactorChart:
         """Return the chart of the printed table or, if `paired`, of each part's difference from the first."""

@@ -349,7 +349,7 @@ class ChangeResults(ExperimentResults):
         from analysis.results.plots.table_chart import plot_ranked  # printing needs no Matplotlib
 
         if isinstance(self._usual, AssumptionRanking):
-            return plot_ranked(ax, self._usual.table, self.finding(), self._usual.chart_notes)
+            return plot_ranked(ax, self._usual.table, self.finding(), [self._usual.basis_note("Bars")])
         return self._usual.plot(ax)
 
     def plot_survival(self, ax: Axes | None = None, *, plain: bool = False) -> ChartAxes:
@@ -372,7 +372,8 @@ class ChangeResults(ExperimentResults):
         """
         self.study.declaration.check("survival")
         if isinstance(self._usual, WhatIfAnswer):
-            return self._usual.plot_survival(ax, plain)
+            with self._illustrating_usual_answer():
+                return self._usual.plot_survival(ax, plain)
         return self.results.plot_survival(ax, plain=plain)
 
     def _further_facts(self) -> dict[str, Any]:

@@ -236,7 +236,7 @@ class DesignResult(Results):
     def _chart_notes(self) -> list[str]:
         options = self._answer.options
         key = [] if self._request.views else [f"{options.label(point)}." for point in options.shown]
-        return [*key, *self._exhibit.conditions, self._answer.chart_source]
+        return [*key, self._answer.chart_source]
 
     def selected(self, *quantities: str) -> Iterator[EstimateRow]:
         """Yield the rows of `tidy`, by default for the quantity to improve and the limited ones.

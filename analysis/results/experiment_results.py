@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from abc import abstractmethod
 from collections.abc import Mapping, Sequence
+from contextlib import AbstractContextManager
 from dataclasses import replace
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
@@ -23,6 +24,7 @@ from analysis.results.reader import Reader
 from analysis.results.result import Result
 from analysis.results.several_quantities import answer_about
 from analysis.results.study_quantities import study_answer
+from analysis.wording.figure_notes import illustrating
 from environment.errors import BadInput, CeasefireError
 from experiments.designs.asked_question import checked_question
 from experiments.designs.study import (
@@ -411,6 +413,10 @@ class ExperimentResults(Result):
         """Plot the study's ``quantity``, or else the usual one."""
         axes: Axes = self.quantity_answer.plot(ax) if self.quantity_answer else self._usual_plot(ax)
         return axes
+
+    def _illustrating_usual_answer(self) -> AbstractContextManager[None]:
+        """Return a context in which charts have the notes of the `usual_answer`, whatever the study's quantity."""
+        return illustrating(lambda: self._with_title_and_origin(self.usual_answer()).figure_notes)
 
     def caption(self, *, paired: bool = False, latex: bool = False) -> str:
         """Return the caption of ``plot(plain=True)``; see `QuantityResults.caption`."""

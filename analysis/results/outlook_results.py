@@ -25,11 +25,10 @@ from analysis.estimation.residuals import adjusted_survival
 from analysis.estimation.verdicts import SMALL_SHARE, Verdict, verdict_of
 from analysis.results.result import EstimateRow, Result
 from analysis.wording import phrases
-from analysis.wording.assumptions import assuming_briefly
 from analysis.wording.labels import describe_framework
 from analysis.wording.limits import scenario_caveats
 from analysis.wording.notes import GOOD_FAITH, NO_FORECAST, Note
-from analysis.wording.setting_words import describe_setup, setup_lines
+from analysis.wording.setting_words import setup_lines
 from environment.errors import CeasefireError
 from environment.support.formatting import BARE, between, counted, format_percent, format_points
 from experiments.uncertainty.parameter_sets import COLUMN
@@ -223,10 +222,7 @@ class OutlookResults(Result):
         """
         from analysis.charts.case_chart import plot_cases
 
-        setup = describe_setup(self._simulated_settings, self.scenario.name)
-        notes = [*assuming_briefly(setup), *self._run_notes("Bars"), *self._notes(), NO_FORECAST]
-        if self.news.major_attacks:
-            notes = [SELECTED, *(note for note in notes if note != SURVIVED_ATTACK)]
+        notes = [SELECTED if self.news.major_attacks else "", *self._run_notes("Bars")]
         return plot_cases(
             ax,
             cases=list(self._cases.values()),

@@ -32,13 +32,11 @@ from analysis.results.plots.chart_notes import (
     interval_key,
     notes_below_chart,
     runs_note,
-    shared_warnings,
 )
 from analysis.results.plots.factor_tables import have_set_intervals
 from analysis.results.plots.quantity_chart import ChartKind, QuantityChart
 from analysis.results.quantity_subject import QuantitySubject
 from analysis.results.result import EstimateRow, Result
-from analysis.wording.assumptions import assuming
 from analysis.wording.notes import COST_NOTE
 from environment.errors import BadInput
 from environment.support.formatting import listed
@@ -209,7 +207,9 @@ class QuantityResults(Result):
         draw = plot_heat_map if kind == "heatmap" else plot_chart
         if not title:
             return draw(chart, ax)
-        return draw(chart, ax, title, notes_below_chart(self._subject, self._chart_notes(chart, kind)))
+        return draw(
+            chart, ax, title, notes_below_chart(self._subject, chart_notes(self._subject, chart, kind))
+        )
 
     @property
     def _has_rows(self) -> bool:
@@ -225,7 +225,7 @@ class QuantityResults(Result):
         from analysis.results.plots.table_chart import MOST_WITH_LEVELS, plot_ranked, plot_table
 
         subject = self._subject
-        notes = [*remarks, runs_note(subject), *shared_warnings(subject)]
+        notes = [*remarks, runs_note(subject)]
         is_long = len(table.cases) > MOST_WITH_LEVELS or any(factor.ranking for factor in self._factors)
         if is_long and table.plotted.cases:
             notes += [COST_NOTE] if self.comparison.others.shows_cost else []
@@ -267,9 +267,8 @@ class QuantityResults(Result):
             f"Simulated {topic}, by {factor_names}.",
             self._chart_title(),
             *self.comparison.also,
-            *assuming(self._experiment.settings),
             *definition_notes(self._experiment, self.factorial),
-            *self._chart_notes(chart, kind),
+            *chart_notes(self._subject, chart, kind),
             *caption_notes(self._subject),
         ]
         return caption_text(dict.fromkeys(parts), latex)
@@ -295,9 +294,6 @@ class QuantityResults(Result):
 
     def _chart_title(self) -> str:
         return (self._subject.ranges_alone or self).finding()
-
-    def _chart_notes(self, chart: FactorChart, kind: ChartKind) -> list[str]:
-        return chart_notes(self._subject, chart, kind)
 
     def _reproduction(self) -> Reproduction:
         needs_python = bool(self._experiment.asked)

@@ -216,7 +216,6 @@ class RangeResults(Result):
             [self._case(effect, exhibit) for effect in self.effects],
             finding=answer.results[0],
             axis_label=axis_labels[self.measure.kind],
-            notes=answer.conditions,
             scale=self.measure.kind,
             bounds=self.measure.bounds,
             includes_zero=measure.starts_at_zero,

@@ -6,13 +6,15 @@ Libraries are imported where they are used, so that printing an answer stays qui
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from copy import copy
+from functools import wraps
 from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, Self
 
 from analysis.answers.exhibit import Exhibit
 from analysis.charts.axes import RESIZABLE, ChartAxes, title_of
 from analysis.formats.notebook import notebook_html
+from analysis.wording.figure_notes import illustrating
 from analysis.wording.notes import USUAL_LIMITS
 from environment.support.formatting import significant
 from environment.support.plain_values import plain
@@ -60,6 +62,12 @@ class Result(ABC):
     """What a memo says about the limits of this kind of result, besides those of the whole model."""
     _call: RecordedCall | None = None
     _own_title = ""
+
+    def __init_subclass__(cls, **options: Any) -> None:
+        """Give the chart and the caption of every kind of result the notes of its exhibit."""
+        super().__init_subclass__(**options)
+        for name in vars(cls).keys() & {"plot", "caption"}:
+            setattr(cls, name, _with_exhibit_notes(vars(cls)[name]))
 
     @abstractmethod
     def estimate_rows(self) -> Iterable[EstimateRow]:
@@ -329,6 +337,17 @@ class Result(ABC):
 
     def _repr_html_(self) -> str:
         return notebook_html(self.displayed())
+
+
+def _with_exhibit_notes(method: Callable[..., Any]) -> Callable[..., Any]:
+    """Decorate a method of a result, so that what it draws or words has the notes of the displayed exhibit."""
+
+    @wraps(method)
+    def illustrate(result: Result, /, *arguments: Any, **options: Any) -> Any:
+        with illustrating(lambda: result.displayed().figure_notes):
+            return method(result, *arguments, **options)
+
+    return illustrate
 
 
 def _cell_text(value: object) -> str:

@@ -17,14 +17,13 @@ from analysis.answers.number_rows import NumberRow
 from analysis.answers.reproduction import Reproduction
 from analysis.estimation.vocabulary import Selection
 from analysis.formats.tables import Table, caption_text
-from analysis.results.plots.chart_notes import caption_notes, interval_key, runs_note, shared_warnings
+from analysis.results.plots.chart_notes import caption_notes, interval_key, runs_note
 from analysis.results.plots.factor_tables import (
     side_by_side,
 )
 from analysis.results.plots.quantity_chart import ChartKind
 from analysis.results.quantity_results import QuantityResults
 from analysis.results.result import EstimateRow
-from analysis.wording.assumptions import assuming, assuming_briefly
 from analysis.wording.notes import unit_notes
 from analysis.wording.phrases import OVER_SETS
 from environment.errors import BadInput
@@ -110,7 +109,6 @@ class SeveralQuantities(QuantityResults):
 
         self._check_kind(kind)
         notes = [
-            *assuming_briefly(self._experiment.settings),
             *unit_notes(part._measure.quantity.unit for part in self._parts),
             *self._facts.unit_definitions,
             *self._panel_notes(paired),
@@ -142,7 +140,7 @@ class SeveralQuantities(QuantityResults):
         shows_changes = self._subject.ranges_alone or self._subject.has_differences(paired)
         subject = f"changes in {self._topic}" if shows_changes else f"values of {self._topic}"
         definitions = definition_notes(self._experiment, *(part.factorial for part in self._parts))
-        notes = [*assuming(self._experiment.settings), *definitions, *self._panel_notes(paired)]
+        notes = [*definitions, *self._panel_notes(paired)]
         for part in self._parts:
             notes += [*part.comparison.moved_baseline_lines(), *caption_notes(part._subject)]
         opening = [f"From top to bottom, simulated {subject}.", self.finding()]
@@ -161,8 +159,8 @@ class SeveralQuantities(QuantityResults):
         if len(charts_with_intervals) < len(charts):
             notes.append(f"Curves are drawn without {OVER_SETS}s where these would dwarf the changes.")
         notes.append(runs_note(self._subject))
-        for part, chart in charts.items():
-            notes += [*chart.notes(), *shared_warnings(part._subject)]
+        for chart in charts.values():
+            notes += chart.notes()
         return list(dict.fromkeys(notes))
 
     def _reproduction(self) -> Reproduction:

@@ -80,7 +80,7 @@ from analysis.wording.labels import (
     total_warning,
 )
 from analysis.wording.limits import failure_notes
-from analysis.wording.notes import NO_FORECAST, WHO_EARLIER
+from analysis.wording.notes import WHO_EARLIER
 from environment.errors import BadInput, CeasefireError, RunFailed, nearest, notice
 from environment.support.plain_values import plain_arguments
 from environment.support.user_files import user_path
@@ -720,7 +720,8 @@ class Results(ExperimentResults):
 
         self.study.declaration.check("survival")
         self._check_plottable()
-        return plot_over_time(self.facts, "" if plain else self.finding(), ax)
+        with self._illustrating_usual_answer():
+            return plot_over_time(self.facts, "" if plain else self.finding(), ax)
 
     @plain_arguments
     def typical(self, kind: str = "failure", point: int | None = None) -> TypicalFailure:
@@ -1302,9 +1303,8 @@ class Results(ExperimentResults):
             f"{self.study.title}. {panel.size} runs per point {self.facts.basis_words}, "
             f"{CONFIDENCE:.0%} Monte Carlo intervals, seed {self.study.seed}; outcome: {estimates.outcome}."
         )
-        return caption_text(
-            [description, total_warning(estimates.column), *self.facts.caveats, NO_FORECAST], latex
-        )
+        with self._illustrating_usual_answer():
+            return caption_text([description, total_warning(estimates.column)], latex)
 
     def caption(self, outcome: str | None = None, *, paired: bool = False, latex: bool = False) -> str:
         """Return the caption of ``plot(plain=True)`` or, for an outcome, of a figure of its effects.

@@ -310,7 +310,7 @@ class Uncertainty(Result):
         matplotlib.axes.Axes
             The axes with the plot.
         """
-        axes = mark_as_model(axes_or_new(ax, SIZE), self._facts.caveats)
+        axes = mark_as_model(axes_or_new(ax, SIZE))
         axes.set(xlabel="Percentile of the parameter sets, Monte Carlo noise removed", xlim=(0, 100))
         axes.set_ylabel(f"{capital(CONTRIBUTION)} to survival\nof the cease-fire, percentage points")
         axes.spines[["top", "right"]].set_visible(False)

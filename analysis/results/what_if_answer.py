@@ -19,7 +19,6 @@ from analysis.answers.varied_assumptions import varied_rows, varied_table, with_
 from analysis.answers.without_effect import with_changes
 from analysis.estimation.over_assumptions import OverAssumptions
 from analysis.results.quantity_results import QuantityResults
-from analysis.wording.assumptions import assuming_briefly
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -109,13 +108,7 @@ class WhatIfAnswer:
                 curves.append(
                     LabelledCurve(table, TableLine(label, point), name=label, words=label, days=days)
                 )
-        notes = [
-            *assuming_briefly(self._experiment.settings),
-            self.basis_note(),
-            *self._facts.risk_notes,
-            *self._facts.framework_definitions,
-            *self.general.caveats(),
-        ]
+        notes = [self.basis_note(), *self._facts.risk_notes, *self._facts.framework_definitions]
         return plot_curves(ax, curves, "" if plain else self.finding(), notes)
 
 

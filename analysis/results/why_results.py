@@ -142,7 +142,7 @@ class WhyResults(Result):
         """Plot the effect without each mechanism, against a line for the whole effect, and return the axes."""
         from analysis.charts.case_chart import plot_cases  # printing needs no Matplotlib
 
-        effects, exhibit = self.effects, self.effect_exhibit
+        effects = self.effects
         differences = effects.table.plotted
         rows = zip(effects.shown, differences.cases, strict=False)  # there may be no differences
         axes = plot_cases(
@@ -150,7 +150,7 @@ class WhyResults(Result):
             [self._case(key, case) for key, case in rows],
             finding=self.finding(),
             axis_label=f"{effects.measure.for_chart.label}: {differences.head}",
-            notes=[CHART_KEY if self.folder else "", *differences.notes, *exhibit.conditions],
+            notes=[CHART_KEY if self.folder else "", *differences.notes],
             heads=[capital(differences.head.replace(" (", "\n("))],
             scale=differences.scale,
         )

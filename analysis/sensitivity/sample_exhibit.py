@@ -74,5 +74,5 @@ def grid_values(study: Study, values: Mapping[str, Any]) -> dict[str, str]:
 
 
 def chart_notes(exhibit: Exhibit) -> list[str]:
-    """Return the lines of an exhibit that its chart and its caption repeat."""
-    return [f"Bars: {Bracket.NOISE.value}s.", *exhibit.conditions, *exhibit.caveats, exhibit.source]
+    """Return the key to the chart of an exhibit, and its source."""
+    return [f"Bars: {Bracket.NOISE.value}s.", exhibit.source]

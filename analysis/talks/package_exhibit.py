@@ -309,13 +309,13 @@ class PackageExhibit:
         return exhibit.with_notes(self._notes())
 
     def chart_notes(self) -> list[str]:
-        """Return the package, the conditions of the exhibit, and what the bars mean."""
+        """Return the package, and what the bars mean."""
         facts = self._facts
         bars = f"Bars: {Bracket.NOISE.value}s of simulation noise"
         if self.has_ranges:
             bars += f" for signing, and otherwise {Bracket.RANGE.value}s"
         package = f"The package: {package_sentence(facts.package, facts.guarantee_title)}."
-        return [package, *self.exhibit().conditions, f"{bars} ({facts.survival.runs:,} runs)."]
+        return [package, f"{bars} ({facts.survival.runs:,} runs)."]
 
 
 def _both_sign(search: Search, package: str) -> str:

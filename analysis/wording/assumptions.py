@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from analysis.wording.notes import Restatement
 from environment.support.formatting import listed
 
 MOST_CLAUSES = 5
@@ -47,5 +46,5 @@ def assuming(settings: str) -> list[str]:
 def assuming_briefly(settings: str) -> list[str]:
     """Return the sentence of `assuming` for a chart, which has no room for a long list."""
     if items := long_list(settings):
-        return [Restatement(f"These results assume {len(items)} settings, which are listed with the answer.")]
-    return [*map(Restatement, assuming(settings))]
+        return [f"These results assume {len(items)} settings, which are listed with the answer."]
+    return assuming(settings)

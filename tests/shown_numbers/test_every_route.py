@@ -23,6 +23,7 @@ from tests.shown_numbers import reading
 from tests.shown_numbers.checking import faults, result_faults, unstated
 from tests.shown_numbers.invented_runs import invented_model
 from tests.shown_numbers.kinds import KINDS, WHY_REOPENED
+from tests.support.chart_words import lost_notes, words_in
 from tests.support.command_line import ROOT, printed
 from tests.support.tiers import long_except
 
@@ -57,6 +58,7 @@ def shown_by(result):
             assert is_printed([cell.split("\n")[0] for cell in row if cell], lines), row
     workbook = pd.ExcelFile(io.BytesIO(answer_file(result, ".xlsx")), engine="calamine")
     axes = result.plot(Figure(layout="constrained").subplots())
+    assert not lost_notes(answer, words_in(axes.figure))
     return {
         "print": table_numbers(answer.tables, text),
         "notebook": table_numbers(reading.html_tables(result._repr_html_()), text),

@@ -1,54 +1,37 @@
-"""The notes below the chart of one quantity, and in its caption."""
+"""How to read the chart of one quantity. Its other notes are those of the exhibit (`figure_notes`)."""
 
 from __future__ import annotations
 
 import math
 from collections.abc import Mapping, Sequence
 
-from analysis.answers.exhibit_notes import WIDENED, boxed_notes
+from analysis.answers.exhibit_notes import WIDENED
 from analysis.charts.factor_chart import FactorChart
-from analysis.estimation.arms import YEAR
 from analysis.estimation.factorial import Place
 from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import describe_horizon
 from analysis.results.plots.quantity_chart import ChartKind
 from analysis.results.quantity_subject import QuantitySubject
-from analysis.wording.assumptions import assuming_briefly
-from analysis.wording.notes import NO_FORECAST, WHY_WITHHELD
+from analysis.wording.notes import WHY_WITHHELD
 from analysis.wording.phrases import OVER_SETS, capital, monte_carlo
 
 
-def notes_below_chart(subject: QuantitySubject, key_and_warnings: Sequence[str]) -> list[str]:
-    """Return the settings and definitions, followed by the `chart_notes`."""
-    return [
-        *assuming_briefly(subject.experiment.settings),
-        subject.measure.quantity.definition,
-        *subject.facts.unit_definitions,
-        *subject.facts.framework_definitions,
-        *key_and_warnings,
-    ]
-
-
-def shared_warnings(subject: QuantitySubject) -> list[str]:
-    """Return the notes that a chart shares with the exhibit, after any horizon that the quantity does not name."""
-    measure = subject.measure
-    notes = [*boxed_notes(subject.experiment, subject.factorial), NO_FORECAST]
-    if measure.is_survival or measure.horizons == {YEAR}:
-        return notes
-    extremes = sorted({min(measure.horizons), max(measure.horizons)})
-    return [f"The horizon is {' to '.join(describe_horizon([days]) for days in extremes)}.", *notes]
+def notes_below_chart(subject: QuantitySubject, key: Sequence[str]) -> list[str]:
+    """Return the definitions, followed by a key such as the `chart_notes`."""
+    facts = subject.facts
+    return [subject.measure.quantity.definition, *facts.unit_definitions, *facts.framework_definitions, *key]
 
 
 def chart_notes(subject: QuantitySubject, chart: FactorChart, kind: ChartKind) -> list[str]:
-    """Return the key to the intervals, and any warnings. A usual chart has two or three lines of them."""
+    """Return the key to the intervals, and the runs."""
     if kind == "heatmap":
-        return [_heat_map_key(subject, chart), runs_note(subject), *shared_warnings(subject)]
+        return [_heat_map_key(subject, chart), runs_note(subject)]
     if chart.omits_intervals:
         key = _example_interval(chart)
     else:
         marks = "Shading" if chart.has_band else "Coloured bars"
         key = interval_key(subject, chart.estimates, marks, chart.over_sets)
-    return [key, runs_note(subject), *chart.notes(), *shared_warnings(subject)]
+    return [key, runs_note(subject), *chart.notes()]
 
 
 def caption_notes(subject: QuantitySubject) -> list[str]:
@@ -99,4 +82,9 @@ def runs_note(subject: QuantitySubject) -> str:
     facts = subject.facts
     basis = "" if facts.calibrated else facts.basis_words
     parts = [part for part in (subject.scope, facts.size, basis) if part]
+    horizons = subject.measure.horizons
+    if len(horizons) > 1 and not subject.measure.is_survival:
+        parts.append(
+            f"horizons from {describe_horizon([min(horizons)])} to {describe_horizon([max(horizons)])}"
+        )
     return f"{capital(', '.join(parts))}."

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING
 
 from matplotlib.figure import Figure
 
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.comparison import Comparison
+from analysis.answers.exhibit_notes import boxed_notes
 from analysis.answers.exhibit_table import Column, ExhibitTable, Row
 from analysis.answers.main_table import MainTable
 from analysis.answers.ranking import Ranking
@@ -25,7 +27,8 @@ from analysis.results.plots.quantity_chart import QuantityChart
 from analysis.results.quantity_results import QuantityResults
 from analysis.results.quantity_subject import QuantitySubject
 from analysis.wording.assumptions import assuming_briefly
-from analysis.wording.notes import COST_NOTE, ONLY_ERROR
+from analysis.wording.figure_notes import illustrating
+from analysis.wording.notes import COST_NOTE, ONLY_ERROR, in_brief
 from analysis.wording.number_format import PERCENT
 from analysis.wording.phrases import capital
 
@@ -45,9 +48,22 @@ def draw_estimates(table: MainTable, finding: str) -> dict[str, bytes]:
     with house_style():
         figure = Figure(layout="constrained")
         figure.set_label(RESIZABLE)
-        axes = _plot(table, figure.subplots(), finding)
+        with illustrating(partial(_notes_in_place_of_exhibit, table)):
+            axes = _plot(table, figure.subplots(), finding)
         title = title_of(axes)
         return rendered(figure, NAME, title, title)
+
+
+def _notes_in_place_of_exhibit(table: MainTable) -> list[str]:
+    """Return the settings, warnings and assumptions of a study, whose stored estimates allow no exhibit."""
+    if isinstance(table, Ranking):
+        return in_brief(
+            [*table.limit_notes, *table.caveats, *table.assumptions, *assuming_briefly(table.settings)]
+        )
+    experiment = Experiment.of(table)
+    return in_brief(
+        [*assuming_briefly(table.settings), *boxed_notes(experiment, experiment.factorial("survival"))]
+    )
 
 
 def _plot(table: MainTable, ax: Axes | None, finding: str) -> Axes:
@@ -55,8 +71,6 @@ def _plot(table: MainTable, ax: Axes | None, finding: str) -> Axes:
     if isinstance(table, Ranking):
         label = f"change in {table.survival_axis}, points"
         notes = [BRIEF_NOTES.get(note, note) for note in table.ranking_notes("Bars")]
-        notes += [*table.limit_notes, *table.caveats, *table.assumptions]
-        notes += assuming_briefly(table.settings)
         return plot_cases(
             ax,
             [table.case(line) for line in table.lines],

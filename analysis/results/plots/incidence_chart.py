@@ -5,11 +5,11 @@ from __future__ import annotations
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.case_table import CaseTable
 from analysis.answers.exhibit import Exhibit
-from analysis.charts.heading import not_said_above
 from analysis.charts.survival import draw_incidence
 from analysis.estimation.distinct_labels import distinct_labels
 from analysis.estimation.estimate_table import OWN
 from analysis.estimation.survival.curves import ending_curves
+from analysis.wording.figure_notes import own_notes
 
 
 def incidence_files(experiment: Experiment, exhibit: Exhibit) -> dict[str, bytes]:
@@ -31,6 +31,4 @@ def incidence_files(experiment: Experiment, exhibit: Exhibit) -> dict[str, bytes
     if known[2:]:
         notes.append("Of the cases, only the first and the last are drawn.")
     size = f"Simulation ({experiment.facts.size}), not a forecast."
-    return draw_incidence(
-        curves, " ".join([*notes, *not_said_above([*exhibit.conditions, *exhibit.caveats]), size])
-    )
+    return draw_incidence(curves, " ".join([*notes, *own_notes(exhibit.figure_notes), size]))

@@ -23,7 +23,6 @@ from analysis.estimation.arms import YEAR
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.survival.adjusted import ALIVE, adjusted_curves
 from analysis.results.plots.day_marks import mark_days
-from analysis.wording.assumptions import assuming_briefly
 from analysis.wording.phrases import MONTE_CARLO, OVER_SETS, capital
 from environment.frameworks.names import PLAN
 from environment.support.formatting import format_percent
@@ -81,15 +80,7 @@ def plot_over_time(answer: MainTable, finding: str, ax: Axes | None) -> Axes:
         words = answer.at(line.point) if varies_settings and not line.arm else title
         days = [] if line.arm else scheduled_days(answer.study, line.point)
         curves.append(LabelledCurve(answer, line, name=title, words=words, days=days))
-    notes = [
-        *assuming_briefly(answer.settings),
-        *answer.framework_definitions,
-        answer.basis_note(),
-        *answer.risk_notes,
-        *answer.limit_notes,
-        *answer.caveats,
-        *answer.assumptions,
-    ]
+    notes = [*answer.framework_definitions, answer.basis_note(), *answer.risk_notes]
     return plot_curves(ax, curves, finding, notes)
 
 

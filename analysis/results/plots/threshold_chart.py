@@ -8,16 +8,14 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from analysis.answers.asking.experiment import Experiment
-from analysis.answers.asking.layouts import study_layout
 from analysis.answers.threshold_search import ThresholdSearch
 from analysis.charts.axes import axes_or_new, start_at_zero
 from analysis.charts.case_chart import label_axis
 from analysis.charts.colours import BLACK, GREY, Colour
 from analysis.charts.frame import in_percent, label_ends, plain
 from analysis.charts.heading import WIDTH, add_heading, heading_height
-from analysis.results.threshold_answer import INTERPOLATED, ThresholdAnswer
-from analysis.wording.assumptions import assuming_briefly
-from analysis.wording.notes import ONLY_ERROR, quantity_notes, ranked
+from analysis.results.threshold_answer import ThresholdAnswer
+from analysis.wording.notes import ONLY_ERROR, quantity_notes
 from analysis.wording.phrases import capital
 from analysis.wording.setting_words import axis_label, is_share
 
@@ -40,11 +38,8 @@ def plot_threshold(answer: ThresholdSearch, ax: Axes | None) -> Axes:
     band = "Band" if answer.rival is None else "Band, for the difference between the frameworks"
     experiment = Experiment.of(answer)
     title = ThresholdAnswer(experiment, answer).finding()
-    notes = [*assuming_briefly(answer.settings), answer.basis_note(band), ONLY_ERROR, INTERPOLATED]
+    notes = [answer.basis_note(band), ONLY_ERROR]
     notes += [*quantity_notes(answer.measure), *answer.framework_definitions]
-    notes += ranked(
-        [*answer.notes_about(answer.measure.quantity.key), *answer.notes_on_runs(study_layout(answer))]
-    )
     axes = axes_or_new(ax, (WIDTH, PLOT_HEIGHT + heading_height(title, notes)))
     colour = Colour.HARM if answer.quantity == "war_risk" else Colour.PLAN
     values = list(answer.tested.values())

@@ -19,7 +19,7 @@ from analysis.estimation.talks_quantities import AGREED, ISSUES
 from analysis.estimation.vocabulary import Selection
 from analysis.formats.tables import Table, caption_text, text_table
 from analysis.results.exports.quantity_rows import EFFECT_COLUMNS, effect_record
-from analysis.results.plots.chart_notes import runs_note, shared_warnings
+from analysis.results.plots.chart_notes import runs_note
 from analysis.results.plots.quantity_chart import ChartKind
 from analysis.results.quantity_results import QuantityResults
 from analysis.results.result import EstimateRow
@@ -27,7 +27,6 @@ from analysis.results.several_quantities import answer_about
 from analysis.results.talks.experiment import TalksWording
 from analysis.talks.terms import Terms
 from analysis.talks.terms_exhibit import TermsExhibit
-from analysis.wording.assumptions import assuming, assuming_briefly
 from analysis.wording.phrases import MONTE_CARLO
 from environment.errors import BadInput
 from environment.support.formatting import format_points
@@ -145,7 +144,7 @@ class TermsResults(QuantityResults):
         if paired:
             return self._each_option().plot(ax, plain=plain, paired=True)
         places = self._exhibit.places(MOST_BARS)
-        notes = [*assuming_briefly(self._experiment.settings), *self._bar_notes(places)]
+        notes = self._bar_notes(places)
         if plain:
             return plot_terms(ax, self._terms, self._charted_issues, places, ChartWords())
         words = ChartWords(self.finding(), self._exhibit.movements, notes, self._exhibit.differences)
@@ -174,7 +173,6 @@ class TermsResults(QuantityResults):
             key,
             runs_note(self._subject),
             *self._exhibit.omission_notes(places),
-            *shared_warnings(self._subject),
         ]
 
     def caption(self, *, paired: bool = False, latex: bool = False, kind: ChartKind = "auto") -> str:
@@ -186,7 +184,6 @@ class TermsResults(QuantityResults):
             "Shares of all simulated talks that agree on each option.",
             *self._exhibit.results,
             *self._exhibit.movements.values(),
-            *assuming(self._experiment.settings),
             *self._bar_notes(self._exhibit.places(MOST_BARS)),
         ]
         return caption_text(parts, latex)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import textwrap
 from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -163,8 +162,6 @@ class BriefingResult(Result, BriefingFiles):
         axes = mark_as_model(axes_or_new(ax))
         if self.briefing.partners:
             plot_reliability(self.briefing, axes)
-            notes = (textwrap.fill(caveat, 72) for caveat in self.briefing.caveats)
-            axes.set_xlabel("\n".join([axes.get_xlabel(), *notes]))
             return axes
         survival, low, high = 100 * self.summary().iloc[:, :3].to_numpy().T
         labels = [*self.briefing.arms]

@@ -12,7 +12,6 @@ import pandas as pd
 
 from analysis.answers.exhibit import Exhibit
 from analysis.answers.number_rows import NumberRow
-from analysis.charts.heading import below_exhibit
 from analysis.formats.answer_table import rows_and_table
 from analysis.formats.rendering import Drawing
 from analysis.results.changes import stored_changes
@@ -25,6 +24,7 @@ from analysis.results.sampled_results import SampledResults
 from analysis.results.stored_explanation import stored_explanation
 from analysis.results.study_results import Results
 from analysis.storage.results_folder import ResultsFolder
+from analysis.wording.figure_notes import below_exhibit
 from analysis.wording.named_numbers import NamedEstimate
 from ceasefire.documents.report.number_names import named_numbers
 from environment.errors import BadInput, CeasefireError

@@ -8,15 +8,12 @@ from analysis.charts.case_chart import plot_cases
 from analysis.charts.case_rows import Case, End
 from analysis.charts.heading import NOTES, WIDTH, Heading, add_heading
 from analysis.estimation.reported import Estimate
+from tests.support.chart_words import words_in
 from tests.support.toy_designs import toy_results, with_outcomes
 
 
 def new_axes():
     return Figure((WIDTH, 4.6), layout="constrained").subplots()
-
-
-def words_in(artist):
-    return " ".join(" ".join(text.get_text() for text in artist.findobj(Text)).split())
 
 
 @pytest.mark.slow
