@@ -330,7 +330,7 @@ def response_curves(
                     cases = ((values[point], each.arms(point)) for point in values.sort_values().index)
                     tested = [(float(value), *arms) for value, arms in cases if arms]
                     labels = {"outcome": each.outcome, "violator": incentive, "parameter": name}
-                    periods = each.quantity.periods(arm for _, arm, _ in tested)
+                    periods = each.quantity.periods(arm for point in values.index for arm in each.arms(point))
                     if len(tested) > 1 and len({*periods}) < 2:
                         curve = response_curve(tested, each.quantity, improvement_sign(each.outcome))
                         yield labels | {"at": str(setting)}, curve

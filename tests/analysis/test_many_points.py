@@ -12,7 +12,7 @@ import pytest
 import ceasefire
 from analysis.estimation import contrasts, panel, study_tables
 from analysis.estimation.factorial import Factor, Factorial, Layout
-from analysis.results import study_results
+from analysis.results import study_figures
 from analysis.results.sections.effect_sections import build_sections
 from ceasefire.commands import effects
 from ceasefire.commands.options import SECTIONS
@@ -78,7 +78,7 @@ def test_no_function_does_more_work_for_each_point_in_a_larger_study(shape, tmp_
 @pytest.mark.slow
 def test_joint_analyses_refuse_too_many_points_and_an_export_leaves_them_out(tmp_path, monkeypatch, capsys):
     results = ceasefire.sweep({"arrival_hours": hours(3)}, out=tmp_path / "runs", **SMALL)
-    for module in (panel, effects, study_results):
+    for module in (panel, effects, study_figures):
         monkeypatch.setattr(module, "MOST_JOINT", 2)
     monkeypatch.setattr(effects, "FIGURES", ["front"])
     for analysis in (results.homogeneity_test, results.slopes, results.front):

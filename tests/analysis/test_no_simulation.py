@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 from matplotlib.figure import Figure
 
-from analysis.results.study_results import FIGURES, Results
+from analysis.results.study_figures import FIGURES
+from analysis.results.study_results import Results
 from tests.support.command_line import printed
 
 

@@ -7,18 +7,26 @@ import pytest
 from matplotlib import pyplot
 
 import ceasefire
+from analysis.results.study_analyses import StudyAnalyses
+from analysis.results.study_figures import StudyFigures
+from analysis.results.study_runs import StudyRuns
 
 NAMES = ["ceasefire", *ceasefire.__all__]
 QUICK = {"BadInput", "CeasefireError", "Framework", "Run", "Study", "build", "main", "run"}
 EXTRAS = {"learn": "cma", "LearningResult": "cma"}
 """The optional library that an example needs."""
+PARTS = {"Results": (StudyRuns, StudyAnalyses, StudyFigures)}
+"""The private base classes that have some of a public class's methods."""
 
 
 def docstrings(name):
     """Return the parsed docstring of a public name, followed by those of its methods."""
     public = ceasefire if name == "ceasefire" else getattr(ceasefire, name)
     finder = doctest.DocTestFinder(recurse=inspect.isclass(public), exclude_empty=False)
-    return finder.find(public, name)
+    found = finder.find(public, name)
+    for part in PARTS.get(name, ()):
+        found += finder.find(part, name)[1:]
+    return found
 
 
 @pytest.mark.quick_cases(1)

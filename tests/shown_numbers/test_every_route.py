@@ -164,7 +164,7 @@ def test_no_kind_of_result_is_left_out():
         for name, body in re.findall(r"^class (\w+)(.*?)(?=^class |\Z)", text, re.MULTILINE | re.DOTALL):
             if re.search(r"^\([^)]*ExperimentResults|numbers=(partial\()?self\.", body):
                 writers.add(name)
-    delegating = {"Results", "ChangeResults"}
+    delegating = {"StudyRuns", "ChangeResults"}
     parts = {
         "RangeResults",
         "RangeExhibit",

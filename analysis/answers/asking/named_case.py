@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from analysis.answers.asking.chosen_cases import matching_cells
 from analysis.answers.asking.experiment import Experiment
+from analysis.answers.main_table import MainTable
 from analysis.answers.study_facts import TableLine
 from analysis.answers.threshold_search import ThresholdSearch
 from analysis.estimation.estimate_table import CHANGES, FIRST_CASE, OWN
@@ -44,11 +45,13 @@ def estimate_of(
     experiment: Experiment, quantity: str, case: Case, baseline: str, versus: Case | None
 ) -> Estimate:
     """Return the estimate that `Results.estimate` describes, or raise `BadInput` with the reason why there is none."""
-    table = experiment.facts.table
+    facts = experiment.facts
+    assert isinstance(facts, MainTable)
+    table = facts.table
     cases = [_case_named(experiment, "point", case)]
     if versus is not None:
         cases.append(_case_named(experiment, "versus", versus, like=cases[0].point))
-    key, usual_baseline, own_arm = experiment.facts.selection(quantity)
+    key, usual_baseline, own_arm = facts.selection(quantity)
     if baseline != FIRST_CASE:
         baseline = baseline_named(baseline)
     if versus is not None and key in CHANGES and not baseline:
@@ -64,15 +67,17 @@ def estimate_of(
                 "quantity", quantity, f"a quantity that {arm} has; this one names its own baseline"
             )
         if reason := table.why_unknown(required_key, point, baseline, arm or own_arm):
-            origin = f". {experiment.origin}" if experiment.origin else ""
-            raise BadInput("quantity", quantity, f"a quantity that these runs allow; {reason}{origin}")
-    first, last = cases[0], cases[-1]
-    if versus is None:
-        return table.row(key, first.point, baseline, first.arm or own_arm)
+            allowed = f"a quantity that these runs allow; {reason}"
+            raise BadInput(
+                "quantity", quantity, f"{allowed}. {experiment.origin}" if experiment.origin else allowed
+            )
+    first, *others = (NamedCase(point, arm or own_arm) for point, arm in cases)
+    if not others:
+        return table.row(key, first.point, baseline, first.arm)
     periods = {table.measured(key).period(table.points[point].days) for point, _ in cases}
     if len(periods) > 1:
         raise DifferentPeriods.of(periods, f"a difference in {quantity}")
-    return table.between(key, first.point, last.point, baseline, first.arm or own_arm, last.arm or own_arm)
+    return table.between_cases(key, first, others[0], baseline)
 
 
 def position(argument: str, number: Any) -> int:

@@ -9,7 +9,7 @@ import ceasefire
 from analysis.answers.study_notes import early_period_notes
 from analysis.estimation.quantity_text import UNMEANT
 from analysis.results.changes import open_answer
-from analysis.results.study_results import WHAT_IF
+from analysis.results.study_runs import WHAT_IF
 from tests.support.command_line import printed
 
 pytestmark = pytest.mark.usefixtures("unrendered")

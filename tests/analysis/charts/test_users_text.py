@@ -11,7 +11,7 @@ from matplotlib.figure import Figure
 from matplotlib.text import Text
 
 import ceasefire
-from analysis.results.study_results import FIGURES
+from analysis.results.study_figures import FIGURES
 from ceasefire.documents.report.report_files import write_report
 from tests.shown_numbers.invented_runs import invented_model
 from tests.support.tiers import long_except

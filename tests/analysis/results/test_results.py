@@ -17,7 +17,8 @@ from click.testing import Result
 from analysis.estimation.paired_runs import relative_fall
 from analysis.estimation.point_columns import with_parameters
 from analysis.formats.table_files import csv_text
-from analysis.results.study_results import FIGURES, Results
+from analysis.results.study_figures import FIGURES
+from analysis.results.study_results import Results
 from environment.errors import BadInput, CeasefireError
 from experiments.compiled import simulate_many
 from experiments.designs.study import parse_study
