@@ -519,18 +519,21 @@ def _kinds(columns: pd.DataFrame) -> tuple[str, Ints, NDArray[Any]]:
     types = {plain_name(text) for name in names for text in columns[name].unique()}
     if not types & ACLED.keys() - {"grenade"}:  # users' own tables may contain this word too
         return "counts" if "number" in columns else "events", kind, label
-    listed_types = ACLED.keys() | OTHER_ACLED
-    is_listed = [
-        _mapped(columns[name], lambda text: plain_name(text) in listed_types, bool) for name in names
-    ]
-    allowed = "ACLED's types, as in the other rows; delete the column to count every event"
-    _check_known(columns[names[-1]], np.logical_or.reduce(is_listed), "type", allowed)
     for name in names:  # the sub-type counts if an event has one
         known = ~_missing(columns[name])
         kind = np.where(
             known, _mapped(columns[name], lambda text: ACLED.get(plain_name(text), NONE), np.int64), kind
         )
         label = np.where(known, unified_names(columns[name]), label)
+    labels, listed_types = pd.Series(label), ACLED.keys() | OTHER_ACLED
+    is_known = _mapped(labels, lambda text: plain_name(text) in listed_types, bool)
+    is_known |= _mapped(columns[names[0]], lambda text: ACLED.get(plain_name(text)) == NONE, bool)
+    _check_known(
+        labels,
+        is_known,
+        "type",
+        "ACLED's types, as in the other rows; delete the column to count every event",
+    )
     return "ACLED", kind, label
 
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from analysis.charts.colours import GREY, Colour
 from analysis.charts.heading import add_heading
 from analysis.one_run.history import CeasefireHistory
-from analysis.one_run.summary import describe_run
+from analysis.one_run.summary import identify_run
 from analysis.wording.labels import VIOLATION_NAMES
 from analysis.wording.limits import scenario_caveats
 from analysis.wording.phrases import capital
@@ -66,7 +66,7 @@ def plot_violations(
     ax.set(xlim=(0, horizon), ylim=(min(rows) - 0.5, max(rows) + 0.5))
     ax.set_xlabel("Days since the cease-fire took effect")
     ax.spines[["top", "right"]].set_visible(False)
-    notes += [describe_run(ceasefire), *scenario_caveats(ceasefire.scenario)]
+    notes += [identify_run(ceasefire), *scenario_caveats(ceasefire.scenario)]
     return add_heading(ax, title.removesuffix("."), notes)
 
 

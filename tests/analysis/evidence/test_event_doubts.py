@@ -62,6 +62,7 @@ def write(sheet, frame):
         (EVENTS, "id", "E0"),
         (EVENTS, "type", "shelling"),
         (EVENTS, "type", ""),
+        (EVENTS.assign(subtype="Armed clash"), "subtype", "Armed clsh"),
         (EVENTS.assign(type_of_violence="1"), "type_of_violence", "state-based"),
         (EVENTS.assign(country="Ukraine"), "country", ""),
         (EVENTS.assign(time_precision="1"), "time_precision", "month"),
@@ -74,7 +75,7 @@ def test_two_doubtful_rows_are_tolerated_and_three_are_refused(table, column, ce
     table.loc[rows[:2], column] = cell
     assert given(table).violations > 0
     table.loc[rows[2], column] = cell
-    with pytest.raises(BadInput, match=column.removeprefix("time_")):
+    with pytest.raises(BadInput, match=column.removeprefix("time_").removeprefix("sub")):
         given(table)
 
 
