@@ -28,7 +28,7 @@ from analysis.results.quantity_results import QuantityResults
 from analysis.results.quantity_subject import QuantitySubject
 from analysis.wording.assumptions import assuming_briefly
 from analysis.wording.figure_notes import illustrating
-from analysis.wording.notes import COST_NOTE, ONLY_ERROR, in_brief
+from analysis.wording.notes import COST_NOTE, NO_FORECAST, ONLY_ERROR, in_brief
 from analysis.wording.number_format import PERCENT
 from analysis.wording.phrases import capital
 
@@ -57,13 +57,11 @@ def draw_estimates(table: MainTable, finding: str) -> dict[str, bytes]:
 def _notes_in_place_of_exhibit(table: MainTable) -> list[str]:
     """Return the settings, warnings and assumptions of a study, whose stored estimates allow no exhibit."""
     if isinstance(table, Ranking):
-        return in_brief(
-            [*table.limit_notes, *table.caveats, *table.assumptions, *assuming_briefly(table.settings)]
-        )
-    experiment = Experiment.of(table)
-    return in_brief(
-        [*assuming_briefly(table.settings), *boxed_notes(experiment, experiment.factorial("survival"))]
-    )
+        notes = [*table.limit_notes, *table.caveats, *table.assumptions]
+    else:
+        experiment = Experiment.of(table)
+        notes = boxed_notes(experiment, experiment.factorial("survival"))
+    return in_brief([*assuming_briefly(table.settings), *(note for note in notes if note != NO_FORECAST)])
 
 
 def _plot(table: MainTable, ax: Axes | None, finding: str) -> Axes:
