@@ -46,7 +46,10 @@ def estimates_of(panel, outcome="violence"):
         arms = [("full", panel.treated, panel.added_risk[:, place]), ("observe-only", panel.control, 0.0)]
         for arm, values, risk in arms:
             runs = {"days_survived": 365.0, outcome: values[:, place], "war_risk": risk}
-            runs |= {"replication": range(panel.size), "ending": "survived"}
+            ending = (
+                "collapse" if outcome == "days_survived" else "survived"
+            )  # survivors would set the horizon
+            runs |= {"replication": range(panel.size), "ending": ending}
             frames.append(pd.DataFrame(runs).assign(arm=arm, point=point, baseline=point))
     runs = pd.concat(frames).assign(framework="f", status="done")
     return OutcomeEstimates(EstimateTable(runs, ()), outcome)
