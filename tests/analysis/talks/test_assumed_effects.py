@@ -110,9 +110,11 @@ def test_a_package_of_model_version_13_does_not_name_the_cap():
     assert CAP.assumption in " ".join(str(ceasefire.evaluate_package("army=600", runs=4)).split())
 
 
-def test_the_findings_name_every_assumed_effect():
-    [sentence] = assumed_effects(SEMANTICS, style=typeset)
-    assert sentence in (ROOT / "docs/findings/index.md").read_text("utf-8")
+def test_the_findings_name_the_assumed_effects_that_they_switch_off_and_no_other():
+    findings = (ROOT / "docs/findings/index.md").read_text("utf-8")
+    switched = [option for issue in issues() for option in issue.options if option.is_assumed_to_last]
+    [sentence] = assumed_effects(SEMANTICS, switched, style=typeset)
+    assert len(switched) == 3 and sentence in findings and CAP.assumption not in findings
 
 
 @pytest.mark.slow
