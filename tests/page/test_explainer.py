@@ -91,7 +91,7 @@ def test_about_half_of_lesser_violations_are_harassing_fire_and_most_missed_dead
 @pytest.mark.slow
 def test_the_article_gives_the_readmes_range_for_the_gain():
     readme = (ESTIMATES.parents[2] / "README.md").read_text("utf-8")
-    [ends] = re.findall(r"the gain in percentage points runs from (\S+ to \S+) \(90% interval\)", readme)
+    [ends] = re.findall(r"the gain averages \d+ points \(90% interval (\S+ to \S+)\)", readme)
     assert f"{ends}</span> more if nearly all assumptions vary" in served_page()
 
 

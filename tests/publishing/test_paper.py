@@ -527,7 +527,7 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
     headline, _, other_cases = answer.partition("\n\n")
     assert headline.startswith("> **In the model’s favourable case, ")
     assert other_cases.partition("\n\n")[0] in page
-    assert "| The promise is empty" in other_cases
+    assert "| Partners never respond" in other_cases
 
     tables = {Path(name).stem: pd.read_csv(docs / name) for name in re.findall(r"\]\(([^)]+\.csv)\)", page)}
     answers = {f"{name.partition('.')[0]}-answers" for name in load_plan().questions}

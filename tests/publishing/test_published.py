@@ -218,10 +218,13 @@ def test_an_estimate_that_was_not_committed_is_an_error(paper):
 
 
 @pytest.mark.slow
-def test_a_table_that_was_edited_is_outdated_but_other_line_ends_do_not_matter(copied):
+def test_a_table_that_was_edited_is_outdated_but_other_line_ends_do_not_matter(copied, monkeypatch):
     file = copied.file("bluff")
     file.write_bytes(file.read_bytes().replace(b"\n", b"\r\n"))
-    assert copied.why_outdated("bluff", "") == "the model behaves differently"
+    with monkeypatch.context() as patch:
+        patch.setattr("experiments.versioning.probe.ceasefire_probe_digest", str)
+        assert copied.why_outdated("bluff") == "the model behaves differently"
+        assert copied.why_outdated("bluff", probes=False) == ""
     assert copied.why_outdated("bluff") == ""
     assert copied.open("bluff").table.known == PUBLISHED.open("bluff").table.known
     file.write_bytes(file.read_bytes().replace(b",0.6", b",0.9", 1))
