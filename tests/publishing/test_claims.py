@@ -65,9 +65,10 @@ def test_inconclusive_results_give_inconclusive_sentences(kind):
 
 @pytest.mark.slow
 def test_the_quotation_gives_both_levels_and_then_the_average_gain_with_its_range():
-    pattern = r"In the model’s favourable case, \D* from 65% \D* to 65%\. \D* averages 20 points \(90% interval 10 to 30\)\."
+    levels = r"In the model’s favourable case, \D* from 65% \D* to 65%\."
+    pattern = rf"{levels} \D* averages 20 points \(90% interval 10 to 30\)\."
     assert re.fullmatch(pattern, made_paper("helps").text("quote", "quote-range"))
-    assert made_paper("unknown").text("abstract-range").endswith("needs more runs for an interval.")
+    assert made_paper("unknown").text("quote-range").endswith("(too few runs for an interval).")
 
 
 @pytest.mark.parametrize(
