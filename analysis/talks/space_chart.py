@@ -15,6 +15,7 @@ from agents.talks.bargaining import Bools, Floats, Ints, pareto_front, zone
 from agents.talks.preferences import REFUSED
 from analysis.charts.colours import GREEN, GREY, Colour
 from analysis.charts.frame import captioned, house_style
+from analysis.charts.heading import add_heading
 from analysis.talks.negotiation import POINTS, solutions
 from environment.log import Event, Row, actor_name
 from environment.talks.model import AGREED
@@ -123,10 +124,10 @@ def draw_talks_space(seen: TalksSpace, caption: str) -> dict[str, bytes]:
 
 def plot_talks_space(ax: Axes, seen: TalksSpace) -> Axes:
     """Plot packages, offers, agreement and solutions on `ax`, with a legend below it, and return `ax`."""
-    ax.set_title(_draw_space(ax, seen), loc="left", fontsize=10, fontweight="bold")
+    finding = _draw_space(ax, seen)
     ax.spines[["top", "right"]].set_visible(False)
     ax.legend(loc="upper center", bbox_to_anchor=(0.5, -0.12), ncols=3, frameon=False, fontsize=8)
-    return ax
+    return add_heading(ax, finding, [])
 
 
 def _draw_space(axes: Axes, seen: TalksSpace) -> str:

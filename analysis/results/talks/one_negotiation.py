@@ -241,9 +241,6 @@ class Negotiation(Result):
         matplotlib.axes.Axes
             The axes with the plot.
         """
-        from analysis.charts.frame import mark_as_model
         from analysis.talks.space_chart import plot_talks_space, talks_space
 
-        return plot_talks_space(
-            mark_as_model(axes_or_new(ax, (7.4, 6.0))), talks_space(self.setting, self.course)
-        )
+        return plot_talks_space(axes_or_new(ax, (7.4, 6.6)), talks_space(self.setting, self.course))

@@ -11,6 +11,7 @@ from matplotlib.text import Text
 
 from agents.talks.bargaining import pareto_front, zone
 from agents.talks.preferences import REFUSED
+from analysis.charts.heading import NOTES
 from analysis.talks.negotiation import zone_error
 from analysis.talks.space_chart import Offer, TalksSpace, draw_talks_space, plot_talks_space, talks_space
 from environment.log import Event
@@ -126,7 +127,8 @@ def test_labels_of_rounds_do_not_overlap_and_the_zone_stands_out_among_refused_p
     seen = TalksSpace(gains, np.ones(len(gains), bool), zone(gains), np.arange(3), offers, -1, {})
     axes = plot_talks_space(Figure().subplots(), seen)
     axes.figure.draw_without_rendering()
-    first, second = map(Text.get_window_extent, axes.texts)
+    labels = [text for text in axes.texts if text.get_gid() != NOTES]
+    first, second = map(Text.get_window_extent, labels)
     assert not first.overlaps(second)
-    assert [text.get_text() for text in axes.texts] == ["round 2", "round 45"]
+    assert [text.get_text() for text in labels] == ["round 2", "round 45"]
     assert axes.collections[1].get_sizes()[0] > 10
