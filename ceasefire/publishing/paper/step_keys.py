@@ -21,13 +21,17 @@ from experiments.versioning.outdated import PROSE, Key, current_key, describe, d
 
 def step_kind(results: PaperResults, name: str) -> StudyKind:
     """Return the kind of a step's runs. A command without a study simulates cease-fires."""
-    study = _study_of(results, name)
+    return _kind_of(_study_of(results, name))
+
+
+def _kind_of(study: Study | None) -> StudyKind:
     return study.declaration if study else CEASEFIRES
 
 
 def step_key(results: PaperResults, name: str, probes: bool = True) -> Key:
     """Return the key that a step's results would have if they were simulated now. `probes` is as in `current_key`."""
-    kind, study = step_kind(results, name), _study_of(results, name)
+    study = _study_of(results, name)
+    kind = _kind_of(study)
     if study and name in results.plan.studies:
         return current_key(kind, describe_study(study), study.runs, study.seed or 0, probes)
     subcommand = _arguments(results, name)[0]
