@@ -25,7 +25,6 @@ from environment.support.formatting import format_duration
 from experiments.designs.kinds import TALKS
 from experiments.running.workers import processors
 from experiments.settings.scenario import listed_frameworks
-from experiments.talks.earlier import shipped as package_values
 from experiments.talks.whole_deals import precomputed as whole_deals
 from experiments.versioning.model_record import digest_of
 from experiments.versioning.outdated import current_key
@@ -62,8 +61,7 @@ def outdated_steps(estimates: CommittedEstimates) -> dict[str, str]:
     """Return why each outdated step is outdated, by name: the estimates, then the package's precomputed files."""
     reasons = {name: estimates.why_outdated(name) for name in estimates.plan.steps}
     reasons |= {f"briefing on {name}": briefings.why_outdated(name) for name in listed_frameworks()}
-    reasons |= {"web answers": answers.why_outdated(), "package values": package_values.why_outdated()}
-    reasons["values of whole deals"] = whole_deals.why_outdated()
+    reasons |= {"web answers": answers.why_outdated(), "package values": whole_deals.why_outdated()}
     reasons["estimates of Ask"] = ask_estimates.why_outdated()
     reasons["curves of the dashboard"] = dashboard.why_outdated()
     reasons["exercise"] = exercise.why_outdated()
@@ -102,11 +100,7 @@ def remaining_steps(
     results: PaperResults, workers: int | None, names: Collection[str] | None = None
 ) -> Iterator[Step]:
     """Yield the steps that ``--all`` adds: outdated precomputed files, and missing studies among `names`."""
-    if package_values.stale():  # first, since the other steps use them
-        yield Step(
-            "python -m experiments.talks.earlier.shipped", 4400, partial(package_values.renew, workers)
-        )
-    if whole_deals.why_outdated():
+    if whole_deals.why_outdated():  # first, since the other steps use them
         yield Step(
             "python -m experiments.talks.whole_deals.precomputed", 5200, partial(whole_deals.renew, workers)
         )

@@ -29,7 +29,7 @@ type Record = dict[str, Any]
 type Source = Mapping[str, Any] | str | Path
 
 FORMAT = "ceasefire-game"
-MODELS = {1: 9, 2: 9, 3: 10, 4: 11, 5: 12, 6: 13, 7: 14, 8: 15}
+MODELS = {1: 9, 2: 9, 3: 10, 4: 11, 5: 12, 6: 13, 7: 14, 8: 15, 9: 16}
 """The model version of each version of the game. Records and links that state no version are of version 1.
 
 A game keeps its version when it is continued. A new model version, or a change to the questions that are asked, needs a

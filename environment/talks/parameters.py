@@ -44,8 +44,6 @@ FINAL_SHARE = "forecast.final_share"
 """Key of the share of the wars that end without an agreement and never resume."""
 GOOD_FAITH = "talks.good_faith"
 """Key of the switch under which Russia never counts the breakdown of a cease-fire as a gain."""
-WITH_WHOLE_DEALS: Mapping[str, Value] = {FINAL_SHARE: 0.5, GOOD_FAITH: 1, "worth.years": 25.0}
-"""The defaults that `WHOLE_DEALS` changes."""
 
 
 @cache
@@ -143,8 +141,7 @@ def with_implied(settings: Mapping[str, Value], where: str | None = None) -> dic
         allowed = f"either {POSITION} or {twice[0]}, because the first sets the second"
         raise BadInput(POSITION, settings[POSITION], allowed, where=where)
     position = FLEXIBLE if settings.get(POSITION) == "flexible" else {}
-    defaults = WITH_WHOLE_DEALS if settings.get(WHOLE_DEALS) else {}
-    return {**defaults, **settings, **position, **implied_reading(settings, where)}
+    return {**settings, **position, **implied_reading(settings, where)}
 
 
 def implied_reading(settings: Mapping[str, Value], where: str | None = None) -> dict[str, Value]:

@@ -4,24 +4,24 @@ Increment `SEMANTICS` whenever the same scenario, seed and replication can give 
 change to a rule, the order of events, a random stream or the meaning of an outcome. Changes to speed, wording or
 storage do not count. Every shard records the version, and a folder is resumed only under the version that made it.
 
-To keep version N playable, copy its posterior and presets to ``experiments/model_versions/``. Copy
-``experiments/talks/earlier/worth.npz`` there as ``N-worth.npz``, and gzip the exercise's ``precomputed.json`` to
-``N-exercise.json.gz``. Then add N to `SELECTABLE`, and its digests to ``tests/released/test_model_digests.py``.
+To keep version N playable, copy its posterior and presets to ``experiments/model_versions/``, and gzip the exercise's
+``precomputed.json`` to ``N-exercise.json.gz`` there. Then add N to `SELECTABLE`, and its digests to
+``tests/released/test_model_digests.py``.
 """
 
 from __future__ import annotations
 
 from typing import Any
 
-SEMANTICS = 15
+SEMANTICS = 16
 CEASEFIRE_SEMANTICS = 15
 """The model version that last changed a cease-fire. Later versions differ from it only in the talks."""
-SELECTABLE = (9, 10, 11, 12, 13, 14)
+SELECTABLE = (9, 10, 11, 12, 13, 14, 15)
 """The versions that the setting ``model_version`` can select (`experiments.versioning.earlier_versions`)."""
 SELECTED = "model_version_selected"
 """The key of provenance.json that says that the study selected an earlier version."""
 CEASEFIRE_ESTIMATOR = 5
-TALKS_ESTIMATOR = 5
+TALKS_ESTIMATOR = 6
 """The estimators' version for each kind of study. Increment it if the same runs can give other published estimates."""
 NUMERICAL = ("numba", "numpy")  # their versions can affect the outcomes of a run
 LIBRARIES = (*NUMERICAL, "pyarrow")  # their versions affect the bytes of a shard

@@ -19,9 +19,9 @@ from experiments.designs.design import build_design
 from experiments.designs.kinds import StudyKind
 from experiments.designs.study import DEFAULT_SEED, Study
 from experiments.settings.scenario import Scenario
-from experiments.talks.earlier.added_effects import AddedEffects
-from experiments.talks.run_cache import simulated
 from experiments.talks.setting import Setting
+from experiments.talks.whole_deals.run_lists import StoredRuns
+from experiments.talks.whole_deals.values import WholeDeals
 from experiments.uncertainty.parameter_sets import fixed_keys, ordered_draws
 from experiments.versioning.model_record import departures, digest_of, recorded
 
@@ -104,8 +104,7 @@ def describe(scenario: Scenario | Setting) -> list[Any]:
     """Describe a scenario, or talks and the cease-fires of their packages, by departures from the defaults."""
     if isinstance(scenario, Scenario):
         return [departures(scenario), fixed_keys(scenario)]
-    worth = AddedEffects(scenario, simulated(0, 0, 1))
-    packages = [departures(worth.scenario(code)) for code in worth.codes]
+    packages = [each.key for each in WholeDeals(scenario, StoredRuns()).run_lists()]
     return [departures(scenario), sorted(scenario.fixed), scenario.guarantees, packages, _describe_stakes()]
 
 

@@ -109,6 +109,20 @@ DIGESTS = {
         },
         studies={"reliability": "dd6a3ddd4ccc2f55"},
     ),
+    15: Digests(
+        scenario="83626404fe5d736e",
+        talks="0448d62f333f31e1",
+        probe="db0a62a66c4af6a4",
+        all_assumptions="3c486d76ae3e46a6",
+        drawn={
+            "baseline": "6fb2a83fa0287316",
+            "minsk": "7ff69f449374e1b8",
+            "reduced": "a9a87b45aa06ff54",
+            "hardly": "909642f7059aac18",
+            "beside": "f5412a4df562d3e0",
+        },
+        studies={"reliability": "d770573f8720fd31"},
+    ),
 }
 VERSIONS = sorted({*SELECTABLE, *DIGESTS} - {9})
 

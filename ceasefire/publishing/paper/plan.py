@@ -43,8 +43,8 @@ RESULTS = "results/paper"
 VALIDATION, SIGNS, GUARANTEES = "validation", "signs", "guarantees"
 ALL_ASSUMPTIONS, LEARNING = "all-assumptions", "learning"
 PRESSURE = "pressure"
-PRESSURE_CHECKS = ("pressure-second-seed", "pressure-halved")
-"""The talks of `PRESSURE` with other random numbers, and with half the pressure."""
+PRESSURE_CHECKS = ("pressure-second-seed", "pressure-halved", "pressure-ends")
+"""The talks of `PRESSURE` with other random numbers, half the pressure, and both ends of ``forecast.final_share``."""
 VARIED_TERMS = {case: f"varied-{case}" for case in ("more-troops", "line", "army", "few", "us-late")}
 """For each main case of the study "treaty", the step that repeats it under other assumptions."""
 CONTRIBUTION_DRIVERS = "contribution-drivers"

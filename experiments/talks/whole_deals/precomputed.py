@@ -20,7 +20,7 @@ from environment.frameworks.names import PLAN
 from environment.parameters import Value
 from environment.support.user_files import replacing
 from environment.talks.packages import READING
-from environment.talks.parameters import WHOLE_DEALS, schema
+from environment.talks.parameters import schema
 from experiments.designs.kinds import CEASEFIRES
 from experiments.running.progress import bar
 from experiments.running.workers import processors
@@ -30,9 +30,9 @@ from experiments.talks.whole_deals import deals
 from experiments.talks.whole_deals.run_lists import RunList, StoredRuns
 from experiments.talks.whole_deals.values import OTHER_TRUST, WholeDeals
 from experiments.talks.worth import VALUING
-from experiments.versioning.model_record import digest_of, recorded
+from experiments.versioning.model_record import digest_of
 from experiments.versioning.outdated import REASONS, Key, current_key
-from experiments.versioning.probe import announce_probe
+from experiments.versioning.probe import are_ceasefires_unchanged
 
 FILE = Path(__file__).with_name("runs.npz")
 CONTROLS = (PLAN, "snapback", "collective-defence", "ukraine-acts")
@@ -116,12 +116,13 @@ def _coverage(stored_keys: Iterable[str]) -> str:
 
 
 def _values(framework: str, settings: Mapping[str, Value] = {}) -> WholeDeals:
-    return WholeDeals(resolve_talks(framework, settings={**settings, WHOLE_DEALS: 1}), stored_runs())
+    return WholeDeals(resolve_talks(framework, settings=settings), stored_runs())
 
 
 def _key(probes: bool = True) -> Key:
     """Return the file's current key. It is that of cease-fires, and each list has the digest of its scenarios."""
-    return current_key(CEASEFIRES, deals.described(), CONTROL_RUNS, int(schema()["worth.seed"].value), probes)
+    seed = int(schema()["worth.seed"].value)
+    return current_key(CEASEFIRES, deals.described(), CONTROL_RUNS, seed, probes)
 
 
 @cache
@@ -141,8 +142,7 @@ def _read() -> _File:
 def _why_unusable() -> str:
     if reason := _key(probes=False).why_outdated(_read().key, ignored=NOT_IN_KEY):
         return reason  # without the time that simulating the probe takes
-    announce_probe(recorded(CEASEFIRES.versions().model).ceasefires)
-    return _key().why_outdated(_read().key, ignored=NOT_IN_KEY)
+    return "" if are_ceasefires_unchanged() else REASONS["probe"]
 
 
 if __name__ == "__main__":

@@ -21,7 +21,7 @@ import numpy as np
 from agents.talks.preferences import FEATURES
 from environment.frameworks.names import PLAN
 from environment.talks.packages import PARTIES, RUSSIA, code_of, issue_of, number_of, package_words
-from environment.talks.parameters import FINAL_SHARE, GOOD_FAITH, WITH_WHOLE_DEALS, schema
+from environment.talks.parameters import FINAL_SHARE, GOOD_FAITH, schema
 from experiments.settings.combining import merged
 from experiments.settings.scenario import Scenario, resolve, with_unused_defaults, without_partners
 from experiments.talks.guarantee import RESPONDING, without_clauses
@@ -232,7 +232,7 @@ class WholeDeals(PackageValues):
             paired = self._sample(first_runs, times, simpler.years, batch)
             effects += effects_of(simpler) - fitted(paired, by_term)
         elif (control := self._control(runs)) is not None:
-            whole = replace(times, years=float(WITH_WHOLE_DEALS["worth.years"]))
+            whole = replace(times, years=float(schema()["worth.years"].value))
             every, paired = (
                 self._sample(x, whole, variant.years, batch) for x in (control, control[:, :count])
             )
