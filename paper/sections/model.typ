@@ -98,6 +98,14 @@ Here $A_t$ counts the responses that have arrived at any of the partners' tiers.
 Each tier also has its own record, which fades with time.
 Without spillover, Russia only _learns by tier_. The third tier supplies most of the deterrent but is seldom called, so refusals at the second then hardly change Russia's fear of a major attack or of a war. This resembles the view of #cite(<press2005>, form: "prose").
 
+== The talks <sec-talks>
+
+One experiment starts before the cease-fire. The guarantee is settled first. Russia and Ukraine then bargain over a _package_ of terms, such as territory, Western troops, monitoring, Ukraine's army and sanctions. The United States mediates with a single text @raiffa1982, which it revises as it learns from their replies. Each side demands less as a deadline nears @faratin1998, and outside events can end the talks.
+
+A side values a package by its direct stakes in the terms, and by the discounted violence, ground and risk of war that it expects from the cease-fire. These expectations come from a regression on simulated cease-fires, whose error our intervals include. The stakes are assumed, and are drawn anew in each run. A side signs only what it prefers to continued war, although the mediator's pressure can tip Ukraine's decision. The agreed cease-fire is then simulated.
+
+Three assumptions matter most. First, Kyiv treats its stated red lines as costs. A _firm_ Russia keeps its own: it demands the rest of Donetsk oblast and refuses Western troops. A _flexible_ one gives way at a cost. Second, half of the wars that end unsigned are final, and the others leave a cease-fire with Ukraine alone. We chose that share after seeing results. Third, a Russia in good faith never counts a breakdown of the peace as a gain.
+
 == Design of the experiments <sec-design>
 
 We report _one-year survival_ (the share of cease-fires still in force after a year, even amid major attacks), and violations and the risk of direct war, both per year in force. Unless stated otherwise, Russia signs in good faith.

@@ -1,8 +1,9 @@
-"""Plot the two findings on the treaty from cited numbers: what its terms are worth, and who gives up what."""
+"""Plot the findings on the treaty from cited numbers: what terms are worth, what is signed, and who gives way."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 from itertools import product
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -15,7 +16,8 @@ from analysis.wording.named_numbers import name_of, printed
 from ceasefire.publishing.paper.claims import as_markdown, judge, load_claims, sentence, studies_of
 from ceasefire.publishing.paper.figures import plain_files, titled_picture
 from ceasefire.publishing.paper.finding_tables import TEXTS
-from ceasefire.publishing.paper.plan import PRESSURE, PRESSURE_CHECKS, SOURCES
+from ceasefire.publishing.paper.guarantees_chart import plot_guarantees
+from ceasefire.publishing.paper.plan import GUARANTEES, PRESSURE, PRESSURE_CHECKS, SOURCES
 from ceasefire.publishing.paper.terms_chart import Numbers, plot_worth, terms_finding
 
 if TYPE_CHECKING:
@@ -37,9 +39,9 @@ OUTCOMES = {
 """The label and colour of each outcome for the rest of Donetsk oblast."""
 
 
-def pressure_finding(numbers: Numbers) -> str:
-    """Return the chart's title, which is the verdict of the finding on pressure."""
-    verdict = judge(load_claims(SOURCES), numbers)["pressure-lead"]
+def lead_of(finding: str, numbers: Numbers) -> str:
+    """Return the first sentence of a finding, as the title of its chart."""
+    verdict = judge(load_claims(SOURCES), numbers)[f"{finding}-lead"]
     return sentence(verdict, numbers).removesuffix(".")
 
 
@@ -131,7 +133,15 @@ CHARTS = (
         plot_concessions,
         widths=(1.0,),
         height=2.8,
-        finding=pressure_finding,
+        finding=partial(lead_of, PRESSURE),
+    ),
+    CitedChart(
+        GUARANTEES,
+        (GUARANTEES,),
+        plot_guarantees,
+        widths=(1.4, 1.0),
+        height=3.7,
+        finding=partial(lead_of, GUARANTEES),
     ),
 )
 
