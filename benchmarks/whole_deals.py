@@ -1,6 +1,6 @@
-"""Check the cost and the stated error of valuing whole deals (``talks.whole_deals=1``).
+"""Check the cost and the stated error of valuing whole deals.
 
-``time CHECKOUT`` runs the README's example of talks here with whole deals, and in another checkout with its defaults.
+``time CHECKOUT`` runs the README's example of talks here and in another checkout.
 Both start with the compiled model, but with no cached runs. They take turns, and the times include all workers.
 
 ``seeds`` values the packages under several values of ``worth.seed``, none of which has the precomputed correction. The
@@ -22,7 +22,6 @@ from analysis.estimation.differences import absolute_difference
 from analysis.estimation.talks_quantities import TALKS_QUANTITIES
 from benchmarks.common import Figures, finish, say_machine
 from benchmarks.processes import ROOT, measured
-from environment.talks.parameters import WHOLE_DEALS
 from experiments.talks import engine
 from experiments.talks.revaluation import BATCH
 from experiments.talks.setting import resolve_talks
@@ -53,7 +52,7 @@ def cost(against: Path, rounds: int = 3, runs: int = 400, settings: dict[str, An
     """Print and return the example's median processor seconds in both checkouts, and the median of their ratios."""
     say_machine()
     settings = settings or {}
-    cases = ((ROOT, settings | {WHOLE_DEALS: 1}), (against.resolve(), settings))
+    cases = ((ROOT, settings), (against.resolve(), settings))
     seconds = np.array([[_seconds(*case, runs) for case in cases] for _ in range(rounds)])
     now, before = np.median(seconds, axis=0)
     ratios = seconds[:, 0] / seconds[:, 1]
@@ -62,7 +61,7 @@ def cost(against: Path, rounds: int = 3, runs: int = 400, settings: dict[str, An
 
 def _talks(guarantee: str, settings: dict[str, Any], runs: int) -> dict[str, Any]:
     """Return the outcomes of first attempts at talks, by column."""
-    fixed = {WHOLE_DEALS: 1, "talks.meetings": 1, "table.deployment": "none"}
+    fixed = {"talks.meetings": 1, "table.deployment": "none"}
     setting = resolve_talks(guarantee, settings=fixed | settings)
     engine.prepare(setting)
     rows = [engine.simulate(setting, 1, replication) for replication in range(runs)]

@@ -107,7 +107,7 @@ def test_the_table_is_the_mean_of_runs_csv_and_is_in_answer_csv(compared):
     assert 0 < runs[LASTING].sum().sum() <= runs["agreed"].sum().sum()
     keys = {row.key for row in compared.answer().numbers()}
     assert {"agreed", LASTING, "leaves_donetsk", "talks_war_risk"} <= keys
-    assert {"agreed_line_withdrawal", "expected_gain_ukraine"} <= keys
+    assert {"cedes_donetsk", "expected_gain_ukraine"} <= keys
 
 
 @pytest.mark.slow

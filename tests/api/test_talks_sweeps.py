@@ -22,11 +22,11 @@ from experiments.settings.plain_names import TALKS_PREFIXES
 from experiments.settings.table import all_settings
 from experiments.single import outcome_types
 from experiments.talks import run_cache
-from experiments.talks.earlier import shipped
 from experiments.talks.own_negotiator import CheckedNegotiator
 from experiments.talks.setting import resolve_talks
 from experiments.talks.unused import unused_because
 from experiments.talks.valuations import value_packages
+from experiments.versioning.probe import are_ceasefires_unchanged
 from tests.support.command_line import ceasefire as command
 from tests.support.negotiators import Boulware, Moody, Stubborn
 
@@ -340,7 +340,7 @@ def test_the_check_of_the_precomputed_values_is_announced_when_it_takes_time(
     is_probed, progress, capsys, monkeypatch
 ):
     monkeypatch.setattr("experiments.versioning.probe.is_probed", lambda _: is_probed)
-    monkeypatch.setattr("experiments.versioning.probe.probe_digest", str)
+    monkeypatch.setattr("experiments.versioning.probe.ceasefire_probe_digest", str)
     with showing_progress(progress):
-        shipped._why_unusable.__wrapped__()
+        are_ceasefires_unchanged.__wrapped__()
     assert ("checking once" in capsys.readouterr().err) == (progress and not is_probed)

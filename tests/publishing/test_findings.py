@@ -42,7 +42,7 @@ from environment.support.formatting import format_duration
 from experiments.designs.study import load_study
 from experiments.settings.scenario import resolve
 from experiments.storage.finishing import mark_finished
-from experiments.talks.earlier import shipped as worth
+from experiments.talks.whole_deals import precomputed as worth
 from experiments.versioning import identity, probe
 from experiments.versioning.model_record import values_of
 from tests.support.command_line import ceasefire
@@ -231,11 +231,11 @@ def test_stored_results_are_not_simulated_again(results, tmp_path, monkeypatch):
 
 def test_outdated_package_values_are_regenerated_before_the_studies(results, monkeypatch):
     renewed = []
-    monkeypatch.setattr(worth, "stale", lambda: True)
+    monkeypatch.setattr(worth, "why_outdated", lambda: "it has no key")
     monkeypatch.setattr(worth, "renew", renewed.append)
     first = next(remaining_steps(results, 3))
     first.do()
-    assert first.command == "python -m experiments.talks.earlier.shipped" and renewed == [3]
+    assert first.command == f"python -m {worth.__name__}" and renewed == [3]
 
 
 @pytest.mark.slow
@@ -358,9 +358,6 @@ def test_halved_pressure_differs_from_the_built_in_study_only_in_the_penalty():
 
 
 @pytest.mark.slow
-@pytest.mark.skip(
-    reason="the published talks still have the terms that the search at the default assumptions chose"
-)
 def test_the_guarantee_called_the_choice_has_the_terms_that_the_published_search_chose():
     options = load_study("choices")
     rows = pd.read_csv(ROOT / "docs/findings/estimates/choices.csv")

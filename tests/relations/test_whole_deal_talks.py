@@ -162,10 +162,7 @@ def test_no_side_signs_what_is_worse_than_war_by_more_than_the_pressure_on_it():
     assert least[RUSSIA] >= -0.025 and least[UKRAINE] >= -0.1
 
 
-@pytest.mark.xfail(
-    raises=AssertionError, strict=True, reason="published results still count a deal that never takes effect"
-)
-def test_every_deal_that_counts_as_lasting_had_a_cease_fire():
+def test_every_deal_that_lasts_or_moves_land_had_a_cease_fire():
     setting = talks(PLAN, FLEXIBLE | {"forecast.years": 0.6, "weight.russia.ground": 0.1})
     worth = engine.worth_of(setting)
     courses = (
@@ -173,8 +170,10 @@ def test_every_deal_that_counts_as_lasting_had_a_cease_fire():
     )
     rows = [engine.course_outcomes(setting, worth, course) for course in courses]
     arm = Arm({key: np.array([row[key] for row in rows]) for key in rows[0]})
-    is_lasting = TALKS_QUANTITIES["lasting_agreement"].amount(arm) > 0
-    assert (arm.column("truces")[is_lasting] > 0).all()
+    is_void = (arm.column("agreed") > 0) & (arm.column("truces") == 0)
+    assert is_void.any()
+    for quantity in ("lasting_agreement", "leaves_donetsk", "cedes_donetsk"):
+        assert not TALKS_QUANTITIES[quantity].amount(arm)[is_void].any(), quantity
 
 
 def test_pressure_on_the_final_proposal_loses_no_deal():

@@ -210,7 +210,9 @@ def test_why_runs_the_cases_that_the_release_ran():
 
 @pytest.mark.slow
 def test_package_values_of_two_versions_are_never_mixed():
-    settings = [resolve_talks(settings=version) for version in ({"model_version": 10}, ELEVEN, {})]
+    settings = [
+        resolve_talks(settings=version) for version in ({"model_version": 10}, ELEVEN, {"model_version": 15})
+    ]
     ten, eleven, current = (AddedEffects(each, None, shipped.lookup(each.model_version)) for each in settings)
     assert (ten.origin, eleven.origin) == ("simulated", "precomputed")
     code = current.codes[0]

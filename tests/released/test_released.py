@@ -206,6 +206,7 @@ EFFECTS = {
     "semantics-13": [0.241, 0.659, 0.666],
     "semantics-14": [0.241, 0.647, 0.66],
     "semantics-15": [0.241, 0.651, 0.66],
+    "semantics-16": [0.241, 0.651, 0.66],
 }
 """Effects on violence at reliability 0, .5 and 1, as the version that made each folder printed them."""
 

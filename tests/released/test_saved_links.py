@@ -22,7 +22,7 @@ def test_a_server_answers_a_link_as_the_release_did(version, kind):
     assert KINDS[kind]({"model_version": version}) == json.loads(file.read_text("utf-8"))[kind]
 
 
-@pytest.mark.parametrize("version", RELEASES)
+@pytest.mark.parametrize("version", [*RELEASES, 14, 15])
 def test_the_package_values_stay_precomputed(version):
     setting = resolve_talks(settings={"model_version": version})
     assert AddedEffects(setting, None, shipped.lookup(version)).origin == "precomputed"

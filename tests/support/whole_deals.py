@@ -5,7 +5,6 @@ from functools import cache
 import numpy as np
 
 from agents.talks.preferences import Preferences, drawn
-from environment.talks.parameters import WHOLE_DEALS
 from experiments.talks.course import first_talks
 from experiments.talks.engine import TRUCES, worth_of
 from experiments.talks.one_package import draws_of
@@ -35,8 +34,8 @@ NO_TROOPS = {"table.deployment": "none"}
 
 
 def talks(framework=PLAN, settings=None):
-    """Return the setting of one attempt at talks in which whole deals are valued."""
-    return resolve_talks(framework, settings={WHOLE_DEALS: 1, "talks.meetings": 1, **(settings or {})})
+    """Return the setting of one attempt at talks."""
+    return resolve_talks(framework, settings={"talks.meetings": 1, **(settings or {})})
 
 
 def table_of(framework=PLAN, settings=None):

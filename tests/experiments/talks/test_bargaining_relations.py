@@ -20,8 +20,8 @@ from environment.talks.packages import (
 )
 from environment.talks.parameters import FLEXIBLE
 from experiments.talks.course import first_talks
+from experiments.talks.engine import worth_of
 from experiments.talks.setting import resolve_talks
-from tests.support.package_values import precomputed_values
 from tests.support.tiers import long_except
 
 pytestmark = pytest.mark.slow
@@ -62,7 +62,7 @@ def negotiate(worth, replication):
 
 def talks(settings, count=TALKS):
     """Return the results of first negotiations over a small table."""
-    worth = precomputed_values(SMALL | settings)
+    worth = worth_of(resolve_talks(settings=SMALL | settings))
     return pd.DataFrame([negotiate(worth, replication) for replication in range(count)])
 
 
@@ -158,7 +158,7 @@ def test_the_other_side_is_judged_by_the_most_likely_forecast_unless_it_is_set(k
     """A sampled forecast is not common knowledge, so setting the same value can change the talks."""
 
     def views(settings):
-        worth = precomputed_values(SMALL | FLEXIBLE | settings)
+        worth = worth_of(resolve_talks(settings=SMALL | FLEXIBLE | settings))
         model = first_talks(worth.setting, worth, None, SEED, 0).model
         russia, _ = model.table.principals
         russia.informed(model.front.donetsk)

@@ -9,17 +9,16 @@ from scipy import integrate
 from agents.talks.preferences import DIRECT_WAR, PEACE, RETURN, Preferences
 from environment.talks.packages import CONSISTENT, GIVEN_ISSUES, UKRAINE, code_of, issues
 from experiments.talks import engine
-from experiments.talks.earlier import shipped
 from experiments.talks.earlier.added_effects import AddedEffects
 from experiments.talks.earlier.additive_outcomes import Extrapolation, Rates, summarise
 from experiments.talks.run_cache import simulate_runs
 from experiments.talks.setting import resolve_talks
 from experiments.talks.terms import ceasefire
 from experiments.talks.worth import Times
-from tests.support.package_values import precomputed_values
+from tests.support.package_values import ADDED_EFFECTS, precomputed_values
 from tests.support.tiers import long_except
 
-ON = {CONSISTENT: 1}
+ON = ADDED_EFFECTS | {CONSISTENT: 1}
 PLAN = {"guarantee": "multi-tier", "term": "15"}
 YEARS, TOLERANCE = 25, 0.03
 CEASEFIRES = {
@@ -51,7 +50,7 @@ def setting_of(words, settings):
         for issue in issues()
         if issue.name not in GIVEN_ISSUES
     }
-    return resolve_talks(settings=given | table | settings)
+    return resolve_talks(settings=ADDED_EFFECTS | given | table | settings)
 
 
 def summary_of(lasting, back, war=0.0):
@@ -179,7 +178,7 @@ def test_the_precomputed_values_cover_the_years_after_the_expiry(settings):
     worth = precomputed_values(ON | settings)
     assert worth.origin == "precomputed"
     assert not worth.missing_variants(batch=0)
-    assert not any(worth.missing_variants(trust) for trust in shipped.TRUSTS)
+    assert not any(worth.missing_variants(trust) for trust in (0.5, 1.0, 1.5))
 
 
 def test_a_sweep_prepares_every_cease_fire_that_the_values_need():

@@ -4,7 +4,7 @@ import pytest
 
 import ceasefire
 from experiments.talks import engine
-from experiments.talks.earlier import shipped
+from experiments.talks.whole_deals.values import WholeDeals
 from tests.support.small_sweep import run_here
 
 pytestmark = pytest.mark.slow
@@ -13,17 +13,11 @@ pytestmark = pytest.mark.slow
 @pytest.fixture
 def sweep_with_error(monkeypatch):
     """A function that sweeps talks in this process, with a relative error in every package value."""
-    find = shipped.find
+    estimate = WholeDeals._estimate
     monkeypatch.setattr("experiments.sweep.run_rounds", run_here)
 
     def sweep(folder, error, resume=False):
-        def find_with_error(key):
-            if (found := find(key)) is None:  # not precomputed
-                return None
-            lasting, rates, outcomes = found
-            return lasting, rates, outcomes * (1 + error)
-
-        monkeypatch.setattr(shipped, "find", find_with_error)
+        monkeypatch.setattr(WholeDeals, "_estimate", lambda *how: estimate(*how) * (1 + error))
         monkeypatch.setattr(engine, "_WORTHS", {})
         monkeypatch.setattr("experiments.sweep.engine_rules_digest", lambda engine: f"error {error}")
         grid = {"talks.pressure": [1]}

@@ -8,6 +8,7 @@ from agents.talks.preferences import DIRECT_WAR, GUARDED, PEACE, RETURN
 from environment.errors import BadInput
 from environment.talks.packages import RUSSIA, UKRAINE, code_of
 from environment.talks.parameters import FINAL_SHARE, GOOD_FAITH, WHOLE_DEALS
+from experiments.designs.study import load_study
 from experiments.settings.scenario import listed_frameworks
 from experiments.talks import run_cache
 from experiments.talks.engine import worth_of
@@ -18,6 +19,8 @@ from experiments.talks.whole_deals.run_lists import StoredRuns
 from experiments.talks.whole_deals.values import Variant, WholeDeals
 from experiments.talks.worth import MOST_TRUST
 from experiments.versioning import identity
+from tests.support import command_line
+from tests.support.package_values import ADDED_EFFECTS
 from tests.support.tiers import long_except
 from tests.support.whole_deals import (
     ALONE,
@@ -44,17 +47,35 @@ def empty_cache(monkeypatch, tmp_path):
     monkeypatch.setattr(run_cache, "_MEMORY", {})
 
 
-def test_the_switch_changes_three_defaults_and_no_given_value():
-    keys = (FINAL_SHARE, GOOD_FAITH, "worth.years")
-    assert [resolve_talks().values[key] for key in keys] == [1.0, 0, 2.0]
-    assert [talks().values[key] for key in keys] == [0.5, 1, 25.0]
-    assert [talks(PLAN, {FINAL_SHARE: 0, "worth.years": 3}).values[key] for key in keys] == [0.0, 1, 3.0]
+def test_model_version_15_keeps_its_valuation_and_rules():
+    keys = (WHOLE_DEALS, FINAL_SHARE, GOOD_FAITH, "worth.years")
+    assert [resolve_talks(settings=ADDED_EFFECTS).values[key] for key in keys] == [0, 1.0, 0, 2.0]
+    assert [resolve_talks().values[key] for key in keys] == [1, 0.5, 1, 25.0]
 
 
 @pytest.mark.parametrize("settings", [{FINAL_SHARE: 0.5}, {GOOD_FAITH: 1}, {"worth.years": 25}])
-def test_what_needs_the_switch_is_refused_without_it(settings):
+def test_what_needs_whole_deals_is_refused_without_them(settings):
     with pytest.raises(BadInput, match=f"unless {WHOLE_DEALS} is 1"):
-        resolve_talks(settings=settings)
+        resolve_talks(settings=ADDED_EFFECTS | settings)
+
+
+def test_round_reliabilities_and_those_of_the_built_in_study_are_precomputed():
+    expected = {*load_study("commitment").parameters["reliability"], 0.25, 0.75, *(k / 10 for k in range(11))}
+    assert expected == {0.41, *precomputed.RELIABILITIES}
+
+
+@pytest.mark.usefixtures("empty_cache")
+def test_a_default_negotiation_uses_only_precomputed_values(monkeypatch):
+    monkeypatch.delattr(run_cache, "simulate_each")
+    monkeypatch.setattr("experiments.talks.engine._WORTHS", {})
+    done = command_line.ceasefire("talks", "--seed", "1")
+    assert done.exit_code == 0 and "Monte Carlo error" in done.stdout
+    assert "package values are precomputed" in done.stdout
+
+
+def test_a_changed_model_uses_no_precomputed_run(monkeypatch):
+    monkeypatch.setattr(precomputed, "are_ceasefires_unchanged", lambda: False)
+    assert precomputed._why_unusable.__wrapped__() == "the model behaves differently"
 
 
 def test_the_precomputed_runs_are_current():
@@ -109,8 +130,14 @@ def test_a_damaged_file_is_outdated_and_gives_no_runs(monkeypatch, tmp_path):
 
 @pytest.mark.parametrize(
     "settings",
-    [{"reliability": 0.93}, {"worth.seed": 7}, {"model_version": 14}, {"talks.assumed_effects": 0}],
+    [
+        {"reliability": 0.93},
+        {"worth.seed": 7},
+        {"model_version": 14, WHOLE_DEALS: 1},
+        {"talks.assumed_effects": 0},
+    ],
 )
+@pytest.mark.usefixtures("empty_cache")
 def test_precomputed_runs_serve_no_other_cease_fires(settings):
     assert worth_of(talks(PLAN, settings)).unvalued()
 
@@ -214,7 +241,6 @@ def test_a_control_has_the_values_of_its_long_list_at_any_smaller_size(guarantee
 
 def test_a_study_includes_the_error_of_the_values_and_reopens(tmp_path):
     options = {
-        "settings": {WHOLE_DEALS: 1},
         "runs": 8,
         "workers": 1,
         "progress": False,
