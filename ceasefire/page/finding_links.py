@@ -22,7 +22,7 @@ SECTIONS = {
     "rivals": ("frameworks", IN_ARTICLE),
     "whole": ("ask", "Try your own assumptions"),
     "choice": ("design", "Design your own plan"),
-    "guarantees": ("talks", "Follow a negotiation under each guarantee"),
+    "guarantees": ("signed", IN_ARTICLE),
 }
 """By a finding's name in findings.toml: the section of the web app on its question, and the words of the link to it."""
 MENU = {"answer": "Article", "ask": "Ask", "stage": "Watch", "exercise": "Other tools"}

@@ -31,6 +31,14 @@ PARTS = {
     "Only help in an open war": ("after 20 days", "as assumed"),
 }
 """The response to breaches and the help in an open war, as the study ``parts`` names them."""
+GUARANTEES = {
+    "ukraine-alone": ALONE,
+    "snapback": "Snapback: sanctions and arms",
+    "plan": "The plan",
+    "collective-defence": "Collective defence",
+}
+VARIED_TALKS = ("none-final", "all-final", "bad-faith", "bare")
+"""The cases of the study ``guarantees`` that change one assumption about the talks with a firm Russia."""
 
 
 class CommittedTable:
@@ -54,9 +62,9 @@ class CommittedTable:
         )
         return _estimate(row)
 
-    def answer(self, question: str) -> Estimate:
-        """Return the estimate that a file of answers has for a question."""
-        [row] = (each for each in self.rows if each["question"] == question)
+    def answer(self, question: str, part: str = "") -> Estimate:
+        """Return the estimate that a file of answers has for a question, or for one part of it."""
+        [row] = (each for each in self.rows if (each["question"], each["part"]) == (question, part))
         return _estimate(row)
 
 
@@ -94,6 +102,24 @@ def findings(folder: Path) -> dict[str, Any]:
         "monitored_survival": [_monitored_survival(monitoring, name) for name in MONITORING_CASES],
         "arming": _arming(arming),
         "line_in_place": {key: treaty.estimate(key, case="line-in-place") for key in (SURVIVAL, "war")},
+        "talks": _talks(CommittedTable(folder / "guarantees-answers.csv")),
+    }
+
+
+def _talks(table: CommittedTable) -> dict[str, Any]:
+    """Return how often a peace is signed and lasts under each guarantee, and the plan's figures in other cases."""
+
+    def share(case: str, quantity: str, guarantee: str = "plan") -> Estimate:
+        return table.answer(f"guarantees.{case}", f"{quantity}.{guarantee}")
+
+    quantities = {"signed": "agreed", "lasting": "lasting_agreement", "ceded": "cedes_donetsk"}
+    return {
+        "firm": {
+            label: {name: share("firm", quantity, guarantee) for name, quantity in quantities.items()}
+            for guarantee, label in GUARANTEES.items()
+        },
+        "flexible": {quantity: share("flexible", quantity) for quantity in ("lasting_agreement", "leaves_donetsk")},
+        "varied": sorted(share(case, "lasting_agreement").value for case in VARIED_TALKS),
     }
 
 
