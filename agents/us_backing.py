@@ -22,7 +22,7 @@ def needs_engaged_us(world: World, tier: int) -> bool:
 @compiled
 def backing_effect(member: MemberRecord, call: Call) -> float:
     """Return the effect of US backing on a state's log-odds of responding; for the US itself, that of its stance."""
-    if member.never_tires:  # Ukraine's own forces defend their own ground, whoever backs them
+    if member.is_ukraine:  # Ukraine's own forces defend their own ground, whoever backs them
         return 0.0
     if not member.is_us:
         return float(member.response_backing * (call.backing - member.reference_backing))

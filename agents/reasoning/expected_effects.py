@@ -323,7 +323,7 @@ def value_responses(leader: LeaderRecord, seen: Situation) -> None:
 @compiled
 def line_cost(leader: LeaderRecord, level: int, ramp: float) -> float:
     """Return the expected cost of hitting a force on the contact line with a violation, with the risk of war (R18)."""
-    if not (leader.rules_of_15 and leader.faces_line and level >= INCURSION):
+    if not (leader.line_scales_with_troops and leader.faces_line and level >= INCURSION):
         return leader.tripwire_cost[level] * ramp
     share = ramp * leader.line_share
     risk = war_probability(leader.per_exchange, leader.line_war_weight, share, leader.severity[level])
@@ -339,7 +339,7 @@ def war_response_cost(leader: LeaderRecord, level: int, hours: float, stance: in
     traits = leader.kinds[leader.variant]
     days = float(days_of_exchanges(traits.plan.tail))
     expected_cost = leader.tripwire_in_war * ramp
-    if leader.rules_of_15 and leader.hits_line_in_war:
+    if leader.line_scales_with_troops and leader.hits_line_in_war:
         expected_cost = line_cost(leader, ATTACK, ramp)
     for k in range(leader.tiers):
         if not has_forecast(leader, k):
@@ -361,7 +361,7 @@ def renunciation_cost(leader: LeaderRecord, seen: Outlook) -> float:
     """
     if leader.answered_in_war and seen.in_force:
         return war_response_cost(leader, OPEN_WAR, seen.hours, seen.stance, seen.ramp)
-    if leader.answered_in_war or leader.rules_of_14:
+    if leader.answered_in_war or leader.fears_only_response_to_war:
         return 0.0
     traits = leader.kinds[leader.variant]
     expected_cost = leader.tripwire_in_war * seen.ramp

@@ -87,7 +87,7 @@ class Rehearsal:
         world = self.world
         response_chances, _ = self._chances(self._call(tier, level, stance, doubt), UNBOUND)
         weights = list(world.weight)
-        if world.rules_of_15 and world.tiers.partners[tier] and not self._depends_on_ukraine(tier):
+        if world.due_leaves_out_ukraine and world.tiers.partners[tier] and not self._depends_on_ukraine(tier):
             weights[world.ukraine_state] = 0
         return math.sumprod(
             response_chances, [weights[state] for state in world.tiers.called[self.side][tier]]
@@ -115,7 +115,9 @@ class Rehearsal:
         return Call(
             hours=0.0,
             tier=tier,
-            automatic=is_delegated(world.tiers.decision[tier] == AUTOMATIC, at_war, world.rules_of_14),
+            automatic=is_delegated(
+                world.tiers.decision[tier] == AUTOMATIC, at_war, world.states_decide_on_war
+            ),
             posterior=1.0 - doubt,
             severity=severity,
             record=0.0,

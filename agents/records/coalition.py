@@ -48,6 +48,7 @@ def state_fields(world: World, index: int) -> dict[str, Any]:
     will, exposure = reference_departures()[index]
     return {
         "is_us": index == world.usa,  # the United States acts on its own stance instead of on US backing
+        "is_ukraine": index == world.ukraine_state,
         "never_tires": index == world.ukraine_state,  # Ukraine's own forces defend their own ground
         "takes_part": world.weight[index] > 0,
         "reliability": [of_tier[index] for of_tier in world.reliability],
@@ -55,7 +56,7 @@ def state_fields(world: World, index: int) -> dict[str, Any]:
         "rules_out_troops": tables.states()[index].rules_out_troops,
         "neutral": stays_neutral(world, index),
         "leads_if_engaged": [index == world.usa and needs_engaged_us(world, k) for k in range(MAX_TIERS)],
-        "automatic_if_engaged": index == world.usa and world.rules_of_14,
+        "automatic_if_engaged": index == world.usa and world.automatic_needs_engaged_us,
         "base_will": will,
         "base_exposure": exposure,
         "reference_backing": reference_backing(),

@@ -203,4 +203,4 @@ def with_fair_chance(signed: Bools) -> Bools:
 
 
 def _gains(preferences: Preferences) -> Floats:
-    return preferences.gains(float(preferences.values["forecast.donetsk_km2"]))
+    return preferences.gains()

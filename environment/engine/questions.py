@@ -360,7 +360,7 @@ def honours(
     world: WorldRecord,
     state: StateRecord,
     i: int,
-    k: int,
+    tier: int,
     automatic: bool,
     posterior: float,
     severity: float,
@@ -371,12 +371,12 @@ def honours(
     u: float,
     at_war: bool,
     risk: float,
-    force: bool = False,
+    force: bool,
 ) -> bool:
-    """Ask state `i` whether it responds at tier `k`, and return its decision. `Call` describes the other arguments."""
+    """Ask state `i` whether it responds, and return its decision. `Call` describes the other arguments."""
     seen = state.call[0]
     seen.hours = state.now / HOUR
-    seen.tier = k
+    seen.tier = tier
     seen.automatic = automatic
     seen.posterior = posterior
     seen.severity = severity

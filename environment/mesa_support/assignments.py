@@ -164,7 +164,7 @@ class Assignments:
     def _changes_pledge(self, change: Change) -> bool:
         """Return whether a new reliability changes what the sides expect of a US signature that they foresee."""
         signature, today = self._signature, self._live.next_instant / DAY
-        if signature is None or signature.day <= today or not self._world.rules_of_14:
+        if signature is None or signature.day <= today or not self._world.foresees_later_start:
             return False
         pledge = signature.with_announcements(self._dated_queue()).pledge_on(today)
         return _sets_reliability(change, pledge.states) and change.value != pledge.value

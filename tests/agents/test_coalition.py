@@ -8,6 +8,7 @@ from __future__ import annotations
 import itertools
 import math
 from functools import cache, partial
+from types import SimpleNamespace
 from typing import Any
 
 import numpy as np
@@ -16,6 +17,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from scipy import special, stats
 
+from agents.circumstances import solidarity_effect
 from agents.reasoning.ladder import ATTACK
 from agents.reasoning.reliability import by_one_draw, tier_probabilities
 from agents.reasoning.strength import reaches, strength_distribution, strength_in_step
@@ -59,14 +61,14 @@ def test_commitment_is_logit_in_the_shift_and_exact_at_0_at_1_and_at_the_referen
 
 
 def test_r13_each_term_shifts_the_log_odds_in_its_own_direction():
-    signs = dict.fromkeys(("will", "backing", "severity", "record"), 1)
+    signs = dict.fromkeys(("will", "solidarity", "backing", "stakes", "record"), 1)
     signs |= dict.fromkeys(("exposure", "fatigue", "doubt"), -1)
-    none = dict.fromkeys((*signs, "solidarity", "share", "expected_share"), 0.0)
+    none = dict.fromkeys(signs, 0.0)
     assert commitment_shift(**none) == 0.0
     for term, sign in signs.items():
         assert commitment_shift(**none | {term: 0.7}) == pytest.approx(0.7 * sign)
-    others = {"solidarity": 2.0, "share": 0.5, "expected_share": 0.2}
-    assert commitment_shift(**none | others) == pytest.approx(0.6)
+    others = SimpleNamespace(share=0.5, expected_share=0.2)
+    assert solidarity_effect(SimpleNamespace(cohesion_solidarity=2.0), others) == pytest.approx(0.6)
 
 
 def by_enumeration(r, weights, shifts, in_time, solidarity, lead, quorum):

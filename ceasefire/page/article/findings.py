@@ -118,7 +118,9 @@ def _talks(table: CommittedTable) -> dict[str, Any]:
             label: {name: share("firm", quantity, guarantee) for name, quantity in quantities.items()}
             for guarantee, label in GUARANTEES.items()
         },
-        "flexible": {quantity: share("flexible", quantity) for quantity in ("lasting_agreement", "leaves_donetsk")},
+        "flexible": {
+            quantity: share("flexible", quantity) for quantity in ("lasting_agreement", "leaves_donetsk")
+        },
         "varied": sorted(share(case, "lasting_agreement").value for case in VARIED_TALKS),
     }
 

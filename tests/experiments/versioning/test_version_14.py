@@ -69,7 +69,7 @@ def test_a_force_on_the_line_can_still_be_kept_out_of_a_war():
 def test_the_rules_of_version_12_imply_no_reputation_in_any_case():
     earlier = resolve(settings=OF_14 | {"response.by_measure": 0})
     for scenario in (earlier, without_partners(earlier)):
-        assert scenario.values["beliefs.spillover"] == 0 and not scenario.world.rules_of_14
+        assert scenario.values["beliefs.spillover"] == 0 and not scenario.world.judges_each_call
     with pytest.raises(BadInput, match="which have no reputation"):
         resolve(settings=OF_14 | {"response.by_measure": 0, "beliefs.spillover": 1})
 
