@@ -68,7 +68,7 @@ def test_r13_each_term_shifts_the_log_odds_in_its_own_direction():
     for term, sign in signs.items():
         assert commitment_shift(**none | {term: 0.7}) == pytest.approx(0.7 * sign)
     others = SimpleNamespace(share=0.5, expected_share=0.2)
-    assert solidarity_effect(SimpleNamespace(cohesion_solidarity=2.0), others) == pytest.approx(0.6)
+    assert solidarity_effect.py_func(SimpleNamespace(cohesion_solidarity=2.0), others) == pytest.approx(0.6)
 
 
 def by_enumeration(r, weights, shifts, in_time, solidarity, lead, quorum):
