@@ -15,11 +15,11 @@ concurrency:
 
 jobs:
   run:
-    name: .ci/run ${{ matrix.marker }}
+    name: .ci/run ${{ matrix.checks }}
     strategy:
       fail-fast: false
       matrix:
-        marker: ["", long, verification]
+        checks: ["", long 1/3, long 2/3, long 3/3, verification]
     runs-on: ubuntu-latest
     timeout-minutes: 240 # GitHub ends any job after 360
     steps:
@@ -29,4 +29,4 @@ jobs:
       - uses: actions/setup-python@v6
         with:
           python-version: "3.12"
-      - run: bash .ci/run ${{ matrix.marker }}
+      - run: bash .ci/run ${{ matrix.checks }}

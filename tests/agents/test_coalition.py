@@ -24,6 +24,7 @@ from agents.reasoning.strength import reaches, strength_distribution, strength_i
 from agents.reasoning.versions_9_to_12.probabilities import roster
 from environment.data import tables
 from environment.engine.compiled_scenario import RUSSIA
+from environment.engine.compiler.kernel import uncompiled
 from environment.log import FIRST_STATE, Event
 from environment.parties import AT_START
 from environment.rules.slow import backing, decayed, next_stance, will_after_step
@@ -68,7 +69,9 @@ def test_r13_each_term_shifts_the_log_odds_in_its_own_direction():
     for term, sign in signs.items():
         assert commitment_shift(**none | {term: 0.7}) == pytest.approx(0.7 * sign)
     others = SimpleNamespace(share=0.5, expected_share=0.2)
-    assert solidarity_effect.py_func(SimpleNamespace(cohesion_solidarity=2.0), others) == pytest.approx(0.6)
+    assert uncompiled(solidarity_effect)(SimpleNamespace(cohesion_solidarity=2.0), others) == pytest.approx(
+        0.6
+    )
 
 
 def by_enumeration(r, weights, shifts, in_time, solidarity, lead, quorum):

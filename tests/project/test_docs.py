@@ -179,6 +179,19 @@ def test_a_tutorials_notebook_has_its_code_and_prose_but_no_stored_output_or_bro
     assert not re.findall(r"<!--|```text|\]\((?!https:)", prose)
 
 
+@pytest.mark.slow
+def test_one_command_writes_every_notebook_and_replaces_none(tmp_path) -> None:
+    pytest.importorskip("nbformat")
+    from docs.notebooks import main
+
+    edited = tmp_path / "own-agent.ipynb"
+    edited.write_text("my notes", "utf-8")
+    main([str(tmp_path)], standalone_mode=False)
+    tutorials = {page.stem for page in (ROOT / "docs/tutorials").glob("*.md")} - {"index"}
+    assert {file.stem for file in tmp_path.glob("*.ipynb")} == tutorials
+    assert edited.read_text("utf-8") == "my notes"
+
+
 def test_a_shell_block_runs_only_if_it_has_output() -> None:
     source = "```sh\nslow\n```\n\n```sh\nquick\n```\n\n<!-- output -->\n<!-- end of output -->\n"
     assert [cell_source(block).split()[-1] for block in runnable(source)] == ["quick"]

@@ -150,8 +150,8 @@ def test_findings_and_figures_without_results_are_left_out():
     assert "numerical assumptions vary" in page()
     short, whole = (re.search(r"(?m)^> .*", each)[0] for each in (headline(*STUDIES), headline()))
     assert short == whole.replace(f" {invented_paper().text('quote-range')}", "") != whole
-    assert "signs in bad faith |" in re.sub(" +", " ", headline(*STUDIES))
-    assert "Partners take a week" not in headline(*STUDIES)
+    assert "signs in bad faith |" in re.sub(" +", " ", text)
+    assert "Partners take a week" not in text
     assert "![" not in page() and "](findings/parts.png)" in page(parts="findings/parts.png")
 
 
@@ -174,8 +174,7 @@ def test_the_answer_replaces_the_text_between_the_marks():
     assert found.startswith(f"before\n{HEADLINE_BEGINS}\n> **In the model’s favourable case, the partners")
     assert found.endswith(f"{HEADLINE_ENDS}\nafter\n") and "\nold\n" not in found
     assert re.search(r"risk of direct war .*%, or .*% on average if the assumptions vary", found)
-    assert "| Monitoring only" not in found
-    assert found.count("\n| ") == 1 + 8, "the table of survival in other cases"
+    assert "in eight cases" in found and len(TEXTS["main"]["cases"]["rows"]) == 8
     assert with_headline(found, made_paper("helps"), "ceasefire findings") == found
 
 
