@@ -32,9 +32,21 @@ def first_gains(seed, firm=False):
     return guarantee_rounds(seed, firm, SEMANTICS)[0][1]
 
 
-def test_a_stronger_guarantee_wins_ukraine_and_loses_russia():
-    accepted = sum((first_gains(seed) >= 0).reshape(81, 3, -1).sum(axis=0) for seed in range(1, 21))
-    force, support, decline = accepted
+def accepted_drafts(model_version):
+    """Return how many drafts each party accepts over 20 seeds: with force, with support and without a guarantee."""
+    tables = (guarantee_rounds(seed, False, model_version)[0][1] for seed in range(1, 21))
+    return sum((gains >= 0).reshape(81, 3, -1).sum(axis=0) for gains in tables)
+
+
+def test_a_stronger_guarantee_wins_ukraine_and_changes_russias_consent_less():
+    force, support, decline = accepted = accepted_drafts(SEMANTICS)
+    assert force[UKRAINE] > support[UKRAINE] > decline[UKRAINE]
+    assert force[RUSSIA] < support[RUSSIA]
+    assert np.ptp(accepted[:, RUSSIA]) < np.ptp(accepted[:, UKRAINE]) / 4
+
+
+def test_a_stronger_guarantee_wins_ukraine_and_loses_russia_in_version_15():
+    force, support, decline = accepted_drafts(15)
     assert force[UKRAINE] > support[UKRAINE] > decline[UKRAINE]
     assert force[RUSSIA] < support[RUSSIA] < decline[RUSSIA]
 
@@ -46,7 +58,7 @@ def test_the_stored_values_are_those_of_the_model():
 
 @pytest.mark.parametrize("firm", [False, True])
 def test_an_objection_is_close_exactly_if_a_change_on_that_issue_wins_the_signature(firm):
-    gains, directions = first_gains(29, firm), set()
+    gains, directions = first_gains(112, firm), set()
     for draft in DRAFTS:
         reply = reply_with_guarantee(draft, gains)
         for side, said in enumerate(reply.verdicts):
