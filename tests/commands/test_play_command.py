@@ -150,7 +150,7 @@ def test_the_exercise_is_resumed_at_any_point_and_ends_with_lessons(tmp_path: Pa
 
 @pytest.mark.slow
 def test_an_order_that_the_model_gave_is_not_told_as_the_players(tmp_path: Path) -> None:
-    talks = TalksGame(21, ceasefire=4)
+    talks = TalksGame(21, ceasefire=4, model_version=15)
     talks.propose("current", "none", "600", "lifted", guarantee="support")
     game = talks.sign()
     talks.save(tmp_path / "signed.json")

@@ -9,6 +9,7 @@ from statistics import fmean
 
 import pytest
 
+from agents.talks.verdicts import Verdict
 from analysis.wording.limits import BROKEN_PROMISE
 from benchmarks.exercise import follow_objections
 from ceasefire import BadInput, TalksGame
@@ -21,11 +22,14 @@ from ceasefire.game.exercise.parts import Exercise
 from ceasefire.game.exercise.story import order_caveat
 from ceasefire.game.guarantees import DRAFT_ISSUES, DRAFTS, Draft
 from ceasefire.game.order_effects import CEASEFIRES, seeks_decisive
+from ceasefire.game.replies import Reply
 from ceasefire.game.treaties import RESPONSES, TREATIES, measures
+from environment.talks.packages import RUSSIA
 from experiments.versioning.identity import SEMANTICS
 
 STALE = "stale: run `python -m ceasefire.game.exercise.precomputed`"
-RELEASED_SEEDS = [8, 21, 7, 78, 27, 161, 64, 139, 235]
+SEED = precomputed.stakes()[0]
+OFFERED = [*((seed, False) for seed in precomputed.stakes()), (precomputed.firm_seed(), True)]
 MIDDLE = ("zone", "rear", "800", "phased", "support")
 
 
@@ -49,52 +53,79 @@ def signed(facts, draft, play):
 
 
 @pytest.mark.slow
-def test_the_stored_stakes_allow_the_deals_that_the_manual_describes(stored):
-    zones = [Facts({}).signable(seed, False) for seed in precomputed.stakes()]
-    default, *others = map(len, zones)
-    assert zones == [stored.facts.signable(seed, False) for seed in precomputed.stakes()]
-    assert seeds.suits_new_player(stored.facts, precomputed.stakes()[0])
-    assert 3 <= default <= 9 and (min(others), max(others)) == (1, 13)
-    assert sum(all(draft.guarantee != "force" for draft in zone) for zone in zones) == 3
-    assert not any(seeds.MIDDLE in zone for zone in zones)
+@pytest.mark.parametrize(("seed", "firm"), OFFERED)
+def test_an_offered_seed_allows_the_deals_that_the_manual_describes(stored, seed, firm):
+    zone = Facts({}).signable(seed, firm)
+    assert zone == stored.facts.signable(seed, firm)
+    assert 6 <= len(zone) <= 9
+    assert {"force", "support"} <= {draft.guarantee for draft in zone}
+    assert seeds.MIDDLE not in zone
 
 
 @pytest.mark.slow
-def test_a_new_player_cannot_sign_the_draft_of_all_middle_options(stored):
-    talks = TalksGame(precomputed.stakes()[0])
-    assert not any(talks.propose(*MIDDLE).agreed for _ in range(talks.rounds_left))
+@pytest.mark.parametrize(("seed", "firm"), OFFERED)
+def test_the_hints_lead_to_a_deal_from_the_middle_draft_and_from_most_openings(stored, seed, firm):
+    assert seeds.deal_chance(stored.facts, seed, firm, [seeds.MIDDLE]) == 1.0
+    assert seeds.deal_chance(stored.facts, seed, firm) >= 0.6
 
 
 @pytest.mark.slow
-def test_following_the_hints_usually_signs_the_default_seed(stored):
-    default = precomputed.stakes()[0]
-    assert seeds.deal_chance(stored.facts, default) >= 0.6
-    assert seeds.deal_chance(stored.facts, default, [seeds.MIDDLE]) >= 0.6
+@pytest.mark.parametrize(("seed", "firm"), OFFERED)
+def test_a_player_who_follows_the_hints_signs_after_a_refusal_of_the_middle_draft(seed, firm):
+    talks, chance = TalksGame(seed, firm=firm), random.Random(1)
+    reply = talks.propose(*MIDDLE)
+    assert not reply.agreed
+    while talks.rounds_left and not reply.agreed:
+        reply = talks.propose(**follow_objections(talks, chance).terms)
+    assert reply.agreed
+
+
+def test_a_hint_is_followed_in_the_direction_that_it_names():
+    accepts = Verdict("Ukraine", True, None, False, ())
+    objects = Verdict("Russia", False, "sanctions", True, ())
+    for direction, option in {-1: "kept", 1: "lifted"}.items():
+        reply = Reply(
+            seeds.MIDDLE.treaty,
+            (objects, accepts),
+            "support",
+            accepts._replace(side="Europe"),
+            (direction, 0),
+        )
+        assert seeds.hinted_drafts(reply, [seeds.MIDDLE]) == [seeds.MIDDLE.with_term("sanctions", option)]
 
 
 @pytest.mark.slow
-def test_good_drafts_do_not_suit_a_new_player_if_the_hints_seldom_lead_to_them():
+def test_good_drafts_are_not_offered_if_the_hints_seldom_lead_to_them():
     facts = Facts({}, model_version=13)
     assert seeds.has_good_drafts(facts.signable(139, False))
-    assert not seeds.suits_new_player(facts, 139)
+    assert not seeds.is_worth_offering(facts, 139, False)
 
 
 @pytest.mark.slow
 def test_the_chance_of_a_deal_is_that_of_played_games(stored):
     """A game from each opening detects an error of 0.1, which is over three standard errors."""
-    seed, chance, deals = precomputed.stakes()[0], random.Random(1), 0
+    chance, deals = random.Random(1), 0
     for opening in DRAFTS:
-        talks = TalksGame(seed)
+        talks = TalksGame(SEED)
         reply = talks.propose(**opening.terms)
         while talks.rounds_left and not reply.agreed:
             reply = talks.propose(**follow_objections(talks, chance).terms)
         deals += reply.agreed
-    assert deals / len(DRAFTS) == pytest.approx(seeds.deal_chance(stored.facts, seed), abs=0.1)
+    assert deals / len(DRAFTS) == pytest.approx(seeds.deal_chance(stored.facts, SEED, False), abs=0.1)
+
+
+@pytest.mark.long
+def test_the_stored_seeds_are_those_that_the_rule_chooses():
+    assert precomputed.chosen_seeds() == (precomputed.stakes(), precomputed.firm_seed())
 
 
 @pytest.mark.slow
-def test_released_seeds_stay_precomputed():
-    assert set(RELEASED_SEEDS) < set(precomputed.stakes()) and precomputed.firm_seed() == 29
+def test_an_earlier_model_keeps_the_seeds_of_its_release():
+    assert precomputed.stored_seeds()[15] == {
+        "flexible": [1181, 235, 139, 64, 21, 7, 78, 27, 161, 8],
+        "firm": 29,
+        "tables": [1181, 139],
+    }
 
 
 def test_seed_8_has_the_same_game_in_versions_11_and_12(released):
@@ -106,30 +137,17 @@ def test_seed_8_has_the_same_game_in_versions_11_and_12(released):
         assert stored.facts.pick(play) == released.facts.pick(play)
 
 
-def test_a_first_seed_needs_force_troops_and_a_refusal_of_the_middle_draft():
-    def suits(*drafts):
+def test_good_drafts_are_few_and_have_force_and_a_choice_but_not_the_middle_draft():
+    def are_good(*drafts):
         return seeds.has_good_drafts({each: [1, 2, 3, 4] for each in DRAFTS if draft_digits(each) in drafts})
 
-    with_force, with_troops, others = "12010", "11011", ("02202", "02212", "02221")
-    assert suits(with_force, with_troops, *others)
-    assert not suits(with_force, *others) and not suits(with_troops, *others)
-    assert not suits(with_force, with_troops, "11111", *others)
-    assert not suits(with_force, with_troops)
-
-
-@pytest.mark.slow
-def test_the_rule_puts_a_new_seed_first_and_one_that_signs_the_middle_draft_last(released):
-    assert seeds.flexible_seeds(Facts({}, model_version=11), precomputed.released_stakes()[11]) == [
-        64,
-        21,
-        7,
-        78,
-        27,
-        161,
-        8,
-    ]
-    assert not TalksGame(64, model_version=11).propose(*MIDDLE).agreed
-    assert seeds.flexible_seeds(released.facts, [8, 64, 21]) == [64, 21, 8]
+    with_force, others = "12010", ("02202", "02212", "02221")
+    assert are_good(with_force, *others)
+    assert not are_good(*others)
+    assert not are_good(with_force, "12000", "12020")
+    assert not are_good(with_force, "11111", *others)
+    assert not are_good(with_force, others[0])
+    assert not are_good(*map(draft_digits, DRAFTS[:10]))
 
 
 @pytest.mark.long
@@ -204,11 +222,11 @@ def test_the_export_is_complete_without_simulating_and_below_half_a_megabyte_per
         "2/",
         "2/draft/0000",
         "2/doctrine/0000",
-        "2/story/8/7/1201/12/-",
-        "2/story/8/1/1201/02/-",
-        "2/story/8/1/0000/12/-",
-        "2/debrief/flexible/8/1/1201/12/-",
-        "2/debrief/firm/8/1/1201/12/2",
+        f"2/story/{SEED}/7/1201/12/-",
+        f"2/story/{SEED}/1/1201/02/-",
+        f"2/story/{SEED}/1/0000/12/-",
+        f"2/debrief/flexible/{SEED}/1/1201/12/-",
+        f"2/debrief/firm/{SEED}/1/1201/12/2",
     ],
 )
 def test_a_path_that_no_play_reaches_is_refused(stored, path):
@@ -245,18 +263,18 @@ def test_each_draft_has_six_cease_fires_of_which_three_are_picked_for_a_decisive
 @pytest.mark.slow
 def test_a_lone_player_gets_a_decisive_cease_fire_under_every_stored_treaty(stored):
     assert [*map(precomputed.lone_ceasefire, (8, 7, 1000, 1001))] == [6, 5, 2, 1]
-    for seed, firm in [*((seed, False) for seed in precomputed.stakes()), (precomputed.firm_seed(), True)]:
+    for seed, firm in OFFERED:
         for draft in stored.facts.signable(seed, firm):
             assert has_decisive_order(
                 stored.facts, Play(seed, precomputed.lone_ceasefire(seed), draft.regime)
             )
 
 
-def test_only_the_odd_tables_of_a_class_can_agree_on_force_and_half_have_a_decisive_order(stored):
-    by_table = dict(zip(CEASEFIRES, 3 * precomputed.class_seeds(), strict=True))
+def test_only_the_odd_tables_of_a_class_can_agree_on_troops_and_half_have_a_decisive_order(stored):
+    by_table = dict(zip(CEASEFIRES, 3 * precomputed.stored_seeds()[SEMANTICS]["tables"], strict=True))
     for table, seed in by_table.items():
-        guarantees = {draft.guarantee for draft in stored.facts.signable(seed, False)}
-        assert guarantees and ("force" in guarantees) == (table % 2 == 1)
+        deployments = {draft.treaty.deployment for draft in stored.facts.signable(seed, False)}
+        assert deployments and (deployments != {"none"}) == (table % 2 == 1)
     assert sum(seeks_decisive(seed, table) for table, seed in by_table.items()) == 3
 
 
@@ -289,8 +307,8 @@ def test_saved_talks_keep_their_cease_fire():
 
 def test_a_debrief_names_a_day_exactly_if_a_replayed_order_changes_whether_the_cease_fire_lasts(stored):
     facts, kinds = stored.facts, set()
-    for draft in facts.signable(8, False):
-        for play in facts.branches(Play(8, 6, draft.regime)):
+    for draft in facts.signable(SEED, False):
+        for play in facts.branches(Play(SEED, 6, draft.regime)):
             if "ending" in facts.situation(play):
                 section = replayed_orders(facts, play)
                 fates = {row["cells"][0]["text"].startswith(LASTS) for row in section["rows"]}
@@ -299,8 +317,8 @@ def test_a_debrief_names_a_day_exactly_if_a_replayed_order_changes_whether_the_c
 
 
 def test_the_first_table_of_a_debrief_has_the_odds_that_each_order_showed_in_its_crisis(stored):
-    for draft in {each.guarantee: each for each in stored.facts.signable(8, False)}.values():
-        start = Play(8, 2, draft.regime)
+    for draft in {each.guarantee: each for each in stored.facts.signable(SEED, False)}.values():
+        start = Play(SEED, 2, draft.regime)
         options = stored.part(f"2/story/{start.path}")["crisis"]["options"]
         odds = {each["label"].lower(): [effect["value"] for effect in each["effects"]] for each in options}
         table = stored.part(f"2/debrief/flexible/{stored.facts.finished(start).path}")["sections"][0]
@@ -311,17 +329,19 @@ def test_the_first_table_of_a_debrief_has_the_odds_that_each_order_showed_in_its
 
 @pytest.mark.slow
 def test_a_firm_russia_is_offered_with_a_deal_and_otherwise_comes_with_a_warning(stored):
-    offered, other = (stored.part(f"2/talks/firm/{seed}") for seed in (precomputed.firm_seed(), 8))
+    offered, other = (stored.part(f"2/talks/firm/{seed}") for seed in (precomputed.firm_seed(), SEED))
     assert offered["zone"]["drafts"] and not offered["warning"]
     assert not other["zone"]["drafts"] and "no deal exists" in other["warning"]
 
 
 def test_russia_believes_less_after_a_broken_promise_than_after_a_kept_one(stored):
-    def beliefs(order):
-        stories = [stored.part(f"2/story/8/{number}/1201/12/{order}") for number in CEASEFIRES]
-        return [each["belief"]["gauges"][0]["share"] for each in stories]
+    def belief(order, gauge):
+        stories = [stored.part(f"2/story/{SEED}/{number}/1201/12/{order}") for number in CEASEFIRES]
+        return sum(each["belief"]["gauges"][gauge]["share"] for each in stories)
 
-    assert sum(beliefs(0)) < sum(beliefs(1)) < sum(beliefs(2))
+    response, force = 0, 1
+    assert belief(0, response) < belief(1, response) <= belief(2, response)
+    assert max(belief(0, force), belief(1, force)) < belief(2, force)
 
 
 def notes_on_a_promise_of_support(exercise, seed):
@@ -339,12 +359,12 @@ def test_more_expected_force_is_called_a_limit_after_a_broken_promise_in_version
 
 
 def test_a_broken_promise_raises_no_expectation_of_force_in_the_current_version(stored):
-    beliefs, bluffs = notes_on_a_promise_of_support(stored, seed=139)
+    beliefs, bluffs = notes_on_a_promise_of_support(stored, seed=SEED)
     assert not any(BROKEN_PROMISE in note for note in [*beliefs, bluffs])
     assert "The share rose" not in beliefs[0] and "The share rose" in beliefs[2]
 
 
-@pytest.mark.parametrize(("version", "hours"), [(12, 18), (13, 18), (14, 36)])
+@pytest.mark.parametrize(("version", "hours"), [(12, 18), (13, 18), (14, 36), (15, 36)])
 def test_the_notes_describe_the_model_version_of_their_game(version, hours):
     exercise = Exercise(precomputed.stored_facts(model_version=version), model_version=version)
     starts = [Play(8, 2, draft.regime) for draft in exercise.facts.signable(8, False)]
@@ -359,9 +379,12 @@ def test_the_notes_describe_the_model_version_of_their_game(version, hours):
 def test_the_cards_rank_the_options_by_the_gains_of_their_party(stored):
     russia, ukraine = (
         {row[0]: row[2:] for row in card["ranking"]}
-        for card in stored.part("2/cards/flexible/8")["cards"][:2]
+        for card in stored.part(f"2/cards/flexible/{SEED}")["cards"][:2]
     )
-    assert ukraine["Guarantee"] == ["Force", "Support", "Stay out"] and russia["Guarantee"][-1] == "Force"
+    assert ukraine["Guarantee"] == ["Force", "Support", "Stay out"]
+    _, gains = stored.facts.rounds(SEED, False)[0]
+    by_guarantee = dict(zip(ukraine["Guarantee"], gains[:, RUSSIA].reshape(-1, 3).mean(axis=0), strict=True))
+    assert russia["Guarantee"] == sorted(by_guarantee, key=by_guarantee.get, reverse=True)
     assert russia["Front line"] == ukraine["Front line"][::-1]
 
 

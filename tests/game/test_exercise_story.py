@@ -300,7 +300,7 @@ def test_cease_fires_that_are_hard_to_tell_are_told_truthfully(version, path, ki
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("version", [*precomputed.released_stakes(), SEMANTICS])
+@pytest.mark.parametrize("version", precomputed.stored_seeds())
 def test_every_stored_screen_agrees_with_its_run(version):
     kinds = checked(stored(version), [*stored_starts(stored(version))])
     assert {"came", "fell_short", "more_force", "force_withheld", "false alarm", "abrogation"} <= {*kinds}

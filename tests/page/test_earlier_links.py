@@ -9,6 +9,8 @@ from urllib.parse import quote
 
 import pytest
 
+from ceasefire.game.exercise import precomputed
+from ceasefire.game.exercise.parts import Exercise
 from ceasefire.page.document import single_file, stored
 from ceasefire.page.tools.setting_list import settings
 from environment.frameworks.framework import load
@@ -121,6 +123,46 @@ def test_the_exercise_links_of_release_0_6_0_show_their_games(context, served):
     cells = page.locator("#plotted tbody td").all_inner_texts()
     assert (cells[2].split()[0], cells[4].split()[0], cells[-1]) == ("70%", "39", "Lasts")
     assert "Seed 8 of model version 11" in page.inner_text("#plotted")
+
+
+def test_the_role_cards_of_release_3_0_0_open_their_game(context, served):
+    """A card has a link without a model version, or names the seed and the table to enter."""
+    exercise = f"{served.address}exercise.html"
+    linked = open_page(context.new_page(), f"{exercise}#seed=1181&table=1")
+    entered = open_page(context.new_page(), f"{exercise}#start&seed=1181&table=1")
+    entered.click("#begin")
+    for page in (linked, entered):
+        page.get_by_role("button", name="Write the first draft").press("Enter")
+        page.wait_for_selector("html[data-ready] .choice")
+        assert page.url.endswith("#model=15&v=2&seed=1181&table=1&at=draft")
+        assert "model version 15" in page.inner_text("#screen")
+    alone = open_page(context.new_page(), f"{exercise}#start&seed=1181")
+    alone.click("#begin")
+    assert f"#model={SEMANTICS}&v=2&seed=1181&" in alone.url
+
+
+def test_a_firm_seed_is_precomputed_only_under_its_own_model(context, served):
+    link = "model=15&v=2&seed=29&russia=firm&drafts=22011&doctrine=11&ceasefire=1&at=story"
+    page = open_page(context.new_page(), f"{served.address}exercise.html#{link}")
+    assert "The estimates are precomputed." in page.inner_text("#screen")
+
+
+def test_a_class_of_release_3_0_0_keeps_its_cards_and_its_key(context, served):
+    page = open_page(context.new_page(), f"{served.address}exercise.html#cards&tables=2&odd=64")
+    odd, even = page.locator("#table-links a").all_inner_texts()
+    assert odd.endswith("#model=15&v=2&seed=64&table=1") and even.endswith("#model=15&v=2&seed=139&table=2")
+    released = Exercise(precomputed.stored_facts(model_version=15), model_version=15)
+    cards = [card for seed in (64, 139) for card in released.part(f"2/cards/flexible/{seed}")["cards"]]
+    ranked = [cell for card in cards for row in card["ranking"] for cell in row[1:]]
+    assert page.locator(".card tbody td").all_text_contents() == ranked
+    page.locator("#teaching").get_by_text("Answer key").click()
+    page.wait_for_selector("#seed-keys h2:has-text('Seed 64 of model version 15')")
+    page.get_by_text("Choose another class").click()
+    page.select_option("#model", str(SEMANTICS))
+    page.wait_for_selector(
+        f"#table-links a:has-text('model={SEMANTICS}&v=2&seed={precomputed.stakes()[0]}&')"
+    )
+    assert page.url.endswith(f"#cards&model={SEMANTICS}&tables=2")
 
 
 def test_an_export_gives_one_message_and_keeps_the_link(context, tmp_path):

@@ -23,6 +23,7 @@ if TYPE_CHECKING:
 
 SEED = precomputed.stakes()[0]
 CEASEFIRE = precomputed.lone_ceasefire(SEED)
+CURRENT = f"model={SEMANTICS}&v=2"
 
 
 @pytest.fixture(scope="module")
@@ -123,7 +124,7 @@ def test_the_orders_of_every_crisis_of_the_default_game_fit_on_a_laptop(
     page.set_viewport_size({"width": 1280, "height": 800})
     for draft, rounds in library.facts.signable(SEED, False).items():
         drafts, doctrine = ".".join([draft_digits(draft)] * rounds[0]), response_digits(draft.regime.doctrine)
-        link = f"{one_file}#v=2&seed={SEED}&drafts={drafts}&doctrine={doctrine}&ceasefire={CEASEFIRE}"
+        link = f"{one_file}#{CURRENT}&seed={SEED}&drafts={drafts}&doctrine={doctrine}&ceasefire={CEASEFIRE}"
         for each in library.facts.branches(Play(SEED, CEASEFIRE, draft.regime)):
             if "crisis" in library.facts.situation(each):
                 open_page(page, f"{link}&orders={response_digits(each.orders)}&at=story")
@@ -141,9 +142,7 @@ def test_an_export_leads_to_the_exercise_and_back(context: BrowserContext, expor
 
 def test_a_server_plays_any_seed(context: BrowserContext, served: Served) -> None:
     seed = 2**64 - 1
-    address = (
-        f"{served.address}exercise.html#v=2&seed={seed}&russia=firm&drafts=00000.00010.00020.00100&at=reply"
-    )
+    address = f"{served.address}exercise.html#{CURRENT}&seed={seed}&russia=firm&drafts=00000.00010.00020.00100&at=reply"
     page = open_page(context.new_page(), address)
     press(page, "See what was possible")
     talks = Exercise().part(f"2/talks/firm/{seed}")
@@ -166,13 +165,14 @@ def test_a_wrong_link_gets_one_message(context: BrowserContext, one_file: str) -
     page = open_page(context.new_page(), one_file)
     for address, words in {
         "seed=x": "needs a seed",
-        "seed=987654": "ceasefire app",
+        f"{CURRENT}&seed=987654": "only the seeds",
         f"seed={SEED}&drafts=01": "drafts",
-        f"v=2&seed={SEED}&drafts=00000&doctrine=12&at=story": "not possible",
-        f"v=2&seed={SEED}&drafts=0000&at=reply": "drafts",
+        f"{CURRENT}&seed={SEED}&drafts=00000&doctrine=12&at=story": "not possible",
+        f"{CURRENT}&seed={SEED}&drafts=0000&at=reply": "drafts",
         f"seed={SEED}&drafts=0000&at=reply": "needs a server",
-        f"v=2&seed={SEED}&drafts=21000&doctrine=12&ceasefire=2&orders=111&at=story": "more orders",
+        f"{CURRENT}&seed={SEED}&drafts=21000&doctrine=12&ceasefire=2&orders=111&at=story": "more orders",
         f"v=3&seed={SEED}": "a later release",
+        "seed=1181&table=1": "another version of the model (15)",
         f"seed={SEED}&model=3": "needs a server",
         f"seed={SEED}&model={SEMANTICS + 1}": "a later release",
     }.items():
@@ -267,7 +267,7 @@ def test_pasted_links_are_plotted_and_their_text_stays_text(
     draft, weak, link = (
         accepted(library, 1, "0")[0],
         accepted(library, 1, "1")[0],
-        f"{one_file}#v=2&seed={SEED}",
+        f"{one_file}#{CURRENT}&seed={SEED}",
     )
     lines = [
         f"<i>Window</i> {link}&drafts={draft}&doctrine=12&at=story",
@@ -295,7 +295,7 @@ def test_a_reply_shows_its_odds_and_each_table_on_a_seed_has_its_own_cease_fire(
     context: BrowserContext, one_file: str, library: Exercise
 ) -> None:
     draft = accepted(library, 1, "0")[0]
-    link, outlook = f"{one_file}#v=2&seed={SEED}&drafts={draft}", library.part(f"2/draft/{draft}")
+    link, outlook = f"{one_file}#{CURRENT}&seed={SEED}&drafts={draft}", library.part(f"2/draft/{draft}")
     page = open_page(context.new_page(), f"{link}&at=reply")
     assert page.locator(".outlook circle.f").count() == round(100 * outlook["survival"]["value"])
     assert outlook["war_risk"]["text"] in page.inner_text(".outlook")
@@ -350,7 +350,7 @@ def test_a_link_that_stops_short_opens_the_game_where_it_stands(
     context: BrowserContext, one_file: str, library: Exercise
 ) -> None:
     draft = accepted(library, 1, "0")[0]
-    link = f"{one_file}#v=2&seed={SEED}&drafts={draft}"
+    link = f"{one_file}#{CURRENT}&seed={SEED}&drafts={draft}"
     for end, button in {
         "&doctrine=12&at=debrief": "Stay out",
         "&doctrine=12": "Stay out",

@@ -17,6 +17,7 @@ from ceasefire.game.records import VERSION
 from ceasefire.page.answer import answer_tables
 from ceasefire.page.request import own_framework
 from environment.support.file_limits import MB, REQUEST
+from experiments.versioning.identity import SEMANTICS
 from tests.support.browsers import downloaded, hosted, open_page, visit
 from tests.support.outputs import box_texts, boxed_text, one_line, read_memo
 from tests.support.page_server import running, stop, wait_until
@@ -271,7 +272,7 @@ def test_a_class_outlasts_a_game_and_a_reload_and_has_its_own_answer_key(opener,
     page = opener(f"{served.address}exercise.html#cards")
     page.select_option("#tables", "4")
     [even] = page.select_option("#even", index=2)
-    page.evaluate(f"location.hash = 'seed={SEED}&at=draft'")
+    page.evaluate(f"location.hash = 'model={SEMANTICS}&v=2&seed={SEED}&at=draft'")
     reload(page)
     page.evaluate("location.hash = 'key'")
     page.wait_for_selector("#seed-keys section")
@@ -283,8 +284,9 @@ def test_a_class_outlasts_a_game_and_a_reload_and_has_its_own_answer_key(opener,
 
 def test_a_link_to_an_unknown_class_says_so_and_typed_fields_outlast_a_reload(opener, served):
     exercise = f"{served.address}exercise.html"
-    page = opener(f"{exercise}#cards&tables=2&odd=0")
-    assert "replaced: odd" in page.inner_text("#status") and fields(page) == {"tables": "2"}
+    page = opener(f"{exercise}#cards&model={SEMANTICS}&tables=2&odd=0")
+    assert "replaced: odd" in page.inner_text("#status")
+    assert fields(page) == {"model": str(SEMANTICS), "tables": "2"}
     for link, field in {"#results": "#links", "#start&table=1": "#table"}.items():
         page = opener(exercise + link)
         page.fill(field, "Window & door")
@@ -294,7 +296,7 @@ def test_a_link_to_an_unknown_class_says_so_and_typed_fields_outlast_a_reload(op
 
 def debrief_link(seed):
     """Return the fragment of a debrief of talks without a deal."""
-    return f"#v=2&seed={seed}&table=3&drafts=00000&at=debrief"
+    return f"#model={SEMANTICS}&v=2&seed={seed}&table=3&drafts=00000&at=debrief"
 
 
 @pytest.mark.parametrize("where", long_except(["file", "server"], "file"))

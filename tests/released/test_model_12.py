@@ -110,4 +110,4 @@ def test_a_server_answers_an_exercise_link_from_the_numbers_of_its_version():
     outlook = part("2/draft/02221")
     assert [outlook[name]["text"] for name in ("survival", "cost")] == ["70% ±4", "39 ±3"]
     assert part("2/story/8/1/0222/11/0")["day"] == 1031
-    assert precomputed.released_stakes()[12][0] == 64
+    assert precomputed.stored_seeds()[12]["flexible"][0] == 64

@@ -10,11 +10,12 @@ from playwright.sync_api import Browser
 
 from ceasefire.api.sweeps import sweep
 from ceasefire.page.document import exercise_page, single_file, stored
+from experiments.versioning.identity import SEMANTICS
 from tests.support.browsers import PATIENCE, hosted, launched, open_page, visit
 from tests.support.page_server import ROOT, running
 
 FOLDER = ROOT / "docs" / "screenshots"
-SEED, DRAFT = 1181, "10101"  # a first draft in the exercise to which all three parties object
+SEED, DRAFT = 58, "11121"  # a first draft in the exercise to which all three parties object
 COLOURS = 256
 
 
@@ -51,7 +52,7 @@ def exercise(browser: Browser, path: Path) -> None:
     page = browser.new_page(viewport={"width": 1060, "height": 1000}, color_scheme="light")
     with tempfile.TemporaryDirectory() as own, hosted(Path(own)) as address:
         Path(own, "index.html").write_text(exercise_page(files=True), "utf-8", newline="\n")
-        open_page(page, f"{address}#v=2&seed={SEED}&drafts={DRAFT}&at=draft")
+        open_page(page, f"{address}#model={SEMANTICS}&v=2&seed={SEED}&drafts={DRAFT}&at=draft")
     top, bottom = page.evaluate(
         "() => ['#acts', '.actions'].map((each) => document.querySelector(each).getBoundingClientRect())"
     )

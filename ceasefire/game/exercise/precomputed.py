@@ -2,7 +2,7 @@
 
 ``python -m ceasefire.game.exercise.precomputed [RUNS [STAKES]]`` regenerates the file; smaller numbers make a quick
 trial. An interrupted call resumes. The file holds no sentences, so a change of wording outdates nothing.
-An earlier model version keeps its numbers in a `released_file`, and its seeds stay precomputed in later ones.
+An earlier model version keeps its seeds and their numbers in a `released_file`.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ import sys
 from collections.abc import Collection, Iterator
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import Any, TypedDict
 
 from ceasefire.game.crises import LEARNING_DAYS, MOST_CRISES
 from ceasefire.game.exercise import seeds
@@ -41,6 +41,14 @@ from experiments.versioning.outdated import Key, current_key, describe
 FILE = Path(__file__).with_name("precomputed.json")
 
 
+class StoredSeeds(TypedDict):
+    """A model version's `stakes` and `firm_seed`, and the default seeds of a class's odd and even tables."""
+
+    flexible: list[int]
+    firm: int
+    tables: list[int]
+
+
 def released_file(model_version: int) -> Path:
     """Return the path of the compressed copy of `FILE` that an earlier model version keeps."""
     return earlier_versions.FOLDER / f"{model_version}-exercise.json.gz"
@@ -54,9 +62,10 @@ def _read(path: Path) -> dict[str, Any]:
     return found
 
 
-def _released() -> list[Path]:
-    """Return the files of the earlier model versions, oldest first."""
-    return [path for path in map(released_file, SELECTABLE) if path.is_file()]
+def _files() -> dict[int, Path]:
+    """Return the file of each model version that has stored numbers, oldest first."""
+    files = {version: released_file(version) for version in SELECTABLE} | {SEMANTICS: FILE}
+    return {version: path for version, path in files.items() if path.is_file()}
 
 
 def stakes(path: Path = FILE) -> list[int]:
@@ -69,26 +78,35 @@ def firm_seed(path: Path = FILE) -> int:
     return int(_read(path)["firm_seed"])
 
 
-def class_seeds() -> list[int]:
-    """Return the default seeds of a class's odd and even tables.
+def _table_seeds(stored: dict[str, Any]) -> list[int]:
+    """Return the default seeds of a class's odd and even tables, given the content of a model version's file.
 
-    The odd tables get a new player's seed. The even ones get the first that rules out force and has the same parity,
-    so that three of six tables have a decisive order.
+    The odd tables get a new player's seed. The even ones get the next with the same parity, so that three of six tables
+    have a decisive order. A seed that rules out force takes precedence.
     """
-    facts, (first, *others) = Facts(_read(FILE)["facts"]), stakes()
-    alike = (seed for seed in others if seed % 2 == first % 2)
-    return [first, next(seed for seed in alike if not seeds.allows_force(facts.signable(seed, False)))]
+    facts = Facts(stored["facts"], model_version=stored["key"]["model"])
+    first, *others = stored["stakes"]
+    alike = [seed for seed in others if seed % 2 == first % 2]
+    second = min(alike, key=lambda seed: seeds.allows_force(facts.signable(seed, False)), default=first)
+    return [first, second]
 
 
-def released_stakes() -> dict[int, list[int]]:
-    """Return the `stakes` of each earlier model version that keeps its numbers."""
-    return {version: found for version in SELECTABLE if (found := stakes(released_file(version)))}
+@cache
+def stored_seeds() -> dict[int, StoredSeeds]:
+    """Return the seeds of each model version that has stored numbers, from that version's own file."""
+    found: dict[int, StoredSeeds] = {}
+    for version, path in _files().items():
+        stored = _read(path)
+        found[version] = StoredSeeds(
+            flexible=stored["stakes"], firm=stored["firm_seed"], tables=_table_seeds(stored)
+        )
+    return found
 
 
 def chosen_seeds() -> tuple[list[int], int]:
     """Return the `stakes` and the `firm_seed` that `renew` stores, by the rules of `game.exercise.seeds`."""
-    facts, latest = Facts({}), _released()[-1]
-    return seeds.flexible_seeds(facts, stakes(latest)), seeds.firm_seed(facts, firm_seed(latest))
+    facts = Facts({})
+    return seeds.flexible_seeds(facts), seeds.firm_seed(facts)
 
 
 def _earliest_decisive(seed: int, drafts: Collection[Draft], facts: Facts) -> int:
@@ -110,7 +128,7 @@ def lone_ceasefires() -> dict[str, int]:
     comparing them would take minutes.
     """
     found = {"even": _earliest_decisive(0, (), Facts({})), "odd": _earliest_decisive(1, (), Facts({}))}
-    for stored in map(_read, [*_released(), FILE]):
+    for stored in map(_read, _files().values()):
         facts = Facts(stored["facts"], model_version=stored["key"]["model"])
         is_firm = dict.fromkeys(stored["stakes"], False) | {stored["firm_seed"]: True}
         for seed, firm in is_firm.items():
@@ -137,7 +155,7 @@ def why_outdated(path: Path = FILE) -> str:
 
 def _key(runs: int, count: int | None) -> Key:
     conditions = [seeds.FEWEST_SIGNABLE, seeds.MOST_SIGNABLE, seeds.LOWEST_DEAL_CHANCE]
-    choice = [count, stakes(_released()[-1]), firm_seed(_released()[-1]), *conditions]
+    choice = [count, seeds.FLEXIBLE_SEEDS, *conditions]
     picking = [CEASEFIRES, DECISIVE_IF_ODD, SEARCHED, ORDERS_PROMISE_FROM, REAL_ATTACKS_FROM]
     rules = [VERSION, ROUNDS, WEEKS_APART, MOST_CRISES, LEARNING_DAYS, *picking]
     talks = [describe(setting_of(firm, SEMANTICS)) for firm in RUSSIAS.values()]

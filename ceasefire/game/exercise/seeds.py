@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from functools import cache
-from itertools import chain, count
+from itertools import count, islice
 from statistics import fmean
 
 import numpy as np
@@ -14,19 +14,20 @@ from ceasefire.game.guarantees import DRAFT_ISSUES, DRAFTS, Draft
 from ceasefire.game.replies import Reply, reply_with_guarantee
 from ceasefire.game.talks_game import ROUNDS
 
+FLEXIBLE_SEEDS = 6
 FEWEST_SIGNABLE, MOST_SIGNABLE = 3, 9
 LOWEST_DEAL_CHANCE = 0.6
 MIDDLE = DRAFTS[len(DRAFTS) // 2]
 """The draft with the middle option on every issue, which is the likeliest first draft."""
 POSITIONS = np.array([[*map(int, draft_digits(draft))] for draft in DRAFTS])
-CONCESSIONS = (1, -1, 1)
-"""The direction along an issue's options that meets an objection by Russia, by Ukraine and by Europe."""
+EUROPE_DIRECTION = 1
+"""The direction along an issue's options that meets Europe's objection: fewer troops, or a weaker guarantee."""
 
 
 def hinted_drafts(reply: Reply, tried: Collection[object]) -> list[Draft]:
-    """Return the untried drafts that come closest to conceding one step on each objection of a reply."""
+    """Return the untried drafts that come closest to taking the step that each objection of a reply asks for."""
     wanted = POSITIONS[DRAFTS.index(reply.draft)].copy()
-    for step, verdict in zip(CONCESSIONS, reply.all_verdicts, strict=True):
+    for step, verdict in zip((*reply.directions, EUROPE_DIRECTION), reply.all_verdicts, strict=True):
         if verdict.objection:
             wanted[[*DRAFT_ISSUES].index(verdict.objection)] += step
     distances = np.abs(POSITIONS - wanted).sum(axis=1)
@@ -34,12 +35,12 @@ def hinted_drafts(reply: Reply, tried: Collection[object]) -> list[Draft]:
     return [DRAFTS[place] for place in np.flatnonzero(distances == distances.min())]
 
 
-def deal_chance(facts: Facts, seed: int, openings: Sequence[Draft] = DRAFTS) -> float:
-    """Return the probability of a deal with the flexible Russia for a player who follows the hints.
+def deal_chance(facts: Facts, seed: int, firm: bool, openings: Sequence[Draft] = DRAFTS) -> float:
+    """Return the probability of a deal for a player who follows the hints.
 
     The player picks at random among the `openings`, and then among the `hinted_drafts`.
     """
-    gains = [table for _, table in facts.rounds(seed, False)]
+    gains = [table for _, table in facts.rounds(seed, firm)]
 
     @cache
     def reply_in(number: int, draft: Draft) -> Reply:
@@ -60,37 +61,35 @@ def allows_force(signable: Collection[Draft]) -> bool:
 
 
 def has_good_drafts(signable: dict[Draft, list[int]]) -> bool:
-    """Return whether a seed's signable drafts, given with their rounds, make a good first game.
+    """Return whether a seed's signable drafts, given with their rounds, make a good game.
 
-    They must be few, and leave a choice of guarantees in every round. Some must have force, some must have Western
-    troops, and none may be the `MIDDLE` draft.
+    They must be few, and leave a choice of guarantees in every round. Some must have force, and none may be the
+    `MIDDLE` draft.
     """
     lasting = [draft for draft, rounds in signable.items() if len(rounds) == ROUNDS]
     is_narrow = len(lasting) >= FEWEST_SIGNABLE and len(signable) <= MOST_SIGNABLE
     has_choice = len({draft.guarantee for draft in lasting}) > 1
-    has_troops = any(draft.treaty.deployment != "none" for draft in signable)
-    return is_narrow and has_choice and allows_force(signable) and has_troops and MIDDLE not in signable
+    return is_narrow and has_choice and allows_force(signable) and MIDDLE not in signable
 
 
-def suits_new_player(facts: Facts, seed: int) -> bool:
-    """Return whether a seed `has_good_drafts`, and its hints usually lead to a deal, also from the `MIDDLE` draft."""
-    if not has_good_drafts(facts.signable(seed, False)):
+def hints_lead_to_deal(facts: Facts, seed: int, firm: bool) -> bool:
+    """Return whether following the hints always ends in a deal from the `MIDDLE` draft, and usually from any draft."""
+    if deal_chance(facts, seed, firm, [MIDDLE]) < 1.0:
         return False
-    return all(deal_chance(facts, seed, openings) >= LOWEST_DEAL_CHANCE for openings in ([MIDDLE], DRAFTS))
+    return deal_chance(facts, seed, firm) >= LOWEST_DEAL_CHANCE
 
 
-def flexible_seeds(facts: Facts, released: Sequence[int]) -> list[int]:
-    """Return the seed of a new player, and then the `released` seeds, which teachers' links and cards name.
-
-    The first is a released seed that `suits_new_player` or, if there is none, the lowest such seed. Seeds under which
-    the `MIDDLE` draft can be signed come last, because a player is offered the seeds in this order.
-    """
-    candidates = chain(released, count(1))
-    first = next(seed for seed in candidates if suits_new_player(facts, seed))
-    others = [seed for seed in released if seed != first]
-    return [first, *sorted(others, key=lambda seed: MIDDLE in facts.signable(seed, False))]
+def is_worth_offering(facts: Facts, seed: int, firm: bool) -> bool:
+    """Return whether a seed `has_good_drafts`, and its `hints_lead_to_deal`."""
+    return has_good_drafts(facts.signable(seed, firm)) and hints_lead_to_deal(facts, seed, firm)
 
 
-def firm_seed(facts: Facts, released: int) -> int:
-    """Return the `released` seed if a firm Russia can sign under it, or else the lowest seed under which it can."""
-    return next(seed for seed in chain([released], count(1)) if facts.signable(seed, True))
+def flexible_seeds(facts: Facts) -> list[int]:
+    """Return the lowest seeds that are worth offering with a flexible Russia."""
+    worthy = (seed for seed in count(1) if is_worth_offering(facts, seed, False))
+    return list(islice(worthy, FLEXIBLE_SEEDS))
+
+
+def firm_seed(facts: Facts) -> int:
+    """Return the lowest seed that is worth offering with a firm Russia."""
+    return next(seed for seed in count(1) if is_worth_offering(facts, seed, True))

@@ -1,16 +1,18 @@
 // Start the exercise's page, and show the view that the URL fragment names: a play, or one of the teacher's pages.
 
 import { $, all, optional, sent, waiting } from "./dom.js";
-import { showCards, showKey, showResults } from "./exercise_class.js";
-import { STAKES, load, newGame, opening, read, write } from "./exercise_play.js";
+import { offerModels, offerSeeds, showCards, showKey, showResults } from "./exercise_class.js";
+import { MODEL, STAKES, UNNAMED_MODEL, load, modelOfCard, newGame, opening, read, write } from "./exercise_play.js";
 import { ACTS, failure, versionNote } from "./exercise_screens.js";
 import { guardPresses } from "./presses.js";
 import { theme } from "./theme.js";
 
 const TEACHING = ["class", "cards", "key", "results"];
+/** The fields of a class. The model version comes first, because it decides which seeds are offered. */
+const CLASS = [$("#model"), ...all("#tables, #odd, #even")];
 /** By view, the fields that its address holds. Every page for teachers holds the class, so that it outlasts a reload on any. */
-const FIELDS = { start: all("#seed, #table"), ...Object.fromEntries(TEACHING.map((view) => [view, all("#class-form select")])) };
-const USUAL = new Map(Object.values(FIELDS).flat().map((field) => [field, field.options ? ($("[selected]", field) ?? field.options[0]).value : field.defaultValue]));
+const FIELDS = { start: all("#seed, #table"), ...Object.fromEntries(TEACHING.map((view) => [view, CLASS])) };
+const usualValue = (field) => (field.options ? ($("[selected]", field) ?? field.options[0]).value : field.defaultValue);
 const root = document.documentElement;
 const reveal = (view) => { for (const each of all("[data-view]")) each.hidden = each.dataset.view !== view; };
 let turn = 0;
@@ -23,10 +25,12 @@ const currentAddress = () => location.hash.slice(1) || (sent?.address ?? "");
 /** Fill a view's fields from an address, and return a sentence on any value that they do not offer. */
 function fillFields(view, given) {
   const unknown = [];
+  if (TEACHING.includes(view) && !given.has("model") && CLASS.some(({ id }) => given.has(id))) given.set("model", UNNAMED_MODEL);
   for (const field of (FIELDS[view] ?? []).filter(({ id }) => given.has(id))) {
     const value = given.get(field.id);
     if (field.options && ![...field.options].some((option) => option.value === value)) unknown.push(field.id);
     else field.value = value;
+    if (field.id === "model") offerSeeds();
     field.closest("details")?.setAttribute("open", "");
   }
   return unknown.length ? `This link had unknown values, which were replaced: ${unknown.join(", ")}.` : "";
@@ -35,7 +39,7 @@ function fillFields(view, given) {
 /** Write a view's fields into the address, unless one of them is invalid. */
 function rememberFields(view) {
   if (!FIELDS[view]?.every((field) => field.validity.valid)) return;
-  const values = FIELDS[view].filter((field) => field.value !== USUAL.get(field)).map(({ id, value }) => [id, value]);
+  const values = FIELDS[view].filter((field) => field.id === "model" || field.value !== usualValue(field)).map(({ id, value }) => [id, value]);
   if (TEACHING.includes(view)) optional(() => sessionStorage.setItem("class", new URLSearchParams(values)));
   const first = view === "results" && $("#links").value ? new URLSearchParams({ results: $("#links").value }) : view;
   if (values.length || location.hash) optional(() => history.replaceState(null, "", urlOf([first, String(new URLSearchParams(values))].filter(Boolean).join("&"))));
@@ -66,7 +70,8 @@ function begin() {
     $("#seed").reportValidity();
     return;
   }
-  visit(write(newGame({ seed: $("#seed").value.trim() || STAKES[0], table: $("#table").value.trim() })));
+  const [seed, table] = [$("#seed").value.trim() || STAKES[0], $("#table").value.trim()];
+  visit(write(newGame({ model: table ? modelOfCard(seed) : MODEL, seed, table })));
 }
 
 async function show(address) {
@@ -104,9 +109,11 @@ async function show(address) {
 root.dataset.live = "";
 guardPresses();
 theme();
+offerModels();
 if (new URLSearchParams(location.search).has("from")) $("#home").hidden = false;
 $("#begin").onclick = begin;
 for (const each of all("#stakes input")) each.onkeydown = (event) => { if (event.key === "Enter" && !event.isComposing) begin(); };
+$("#model").oninput = offerSeeds;
 $("#class-form").onchange = () => waiting($("#status"), showCards);
 for (const each of all("#stakes, #class-form, #links")) each.oninput = () => rememberFields(each.closest("[data-view]").dataset.view);
 $("#plot").onclick = () => visit(String(new URLSearchParams({ results: $("#links").value })));

@@ -1,9 +1,9 @@
 // The teacher's pages: role cards, the answer key, and the results of pasted links.
 
-import { $, make } from "./dom.js";
+import { $, files, make } from "./dom.js";
 import { POINTS, box, comparison, gainsChart, list, note, scatter, stacked, text } from "./exercise_charts.js";
 import { LONGEST_TEXT, findLinks } from "./exercise_links.js";
-import { FIRM_SEED, MODEL, VERSION, capital, ceasefireOf, isLocal, linkTo, load, part, read, tableNumber, termsOf } from "./exercise_play.js";
+import { FIRM_SEED, MODEL, STORED_SEEDS, UNNAMED_MODEL, VERSION, capital, ceasefireOf, isLocal, linkTo, load, partOf, read, tableNumber, termsOf } from "./exercise_play.js";
 
 const MOST_LINKS = 60;
 
@@ -14,14 +14,35 @@ function roleCard(card, { rules, heads, note: caveat }, play) {
     make("h3", {}, "How you rank the options"), stacked(heads, card.ranking), note(caveat), text(where, "caveat"));
 }
 
-/** Return the seed and the number of each table of the chosen class. */
-const classTables = () => Array.from({ length: $("#tables").value }, (_, k) => ({ seed: $(k % 2 ? "#even" : "#odd").value, table: String(k + 1) }));
+/** Fill a list with values, and select its default. */
+function offer(field, values, usual) {
+  const isUsual = (value) => String(value) === String(usual);
+  field.replaceChildren(...values.map((value) => new Option(value, value, isUsual(value), isUsual(value))));
+}
+
+/** Offer the seeds of the class's model version. */
+export function offerSeeds() {
+  const { flexible, tables: [odd, even] } = STORED_SEEDS[$("#model").value];
+  offer($("#odd"), flexible, odd);
+  offer($("#even"), flexible, even);
+}
+
+/** Offer the model versions that a class's address can name. An earlier one needs a server. */
+export function offerModels() {
+  const versions = Object.keys(STORED_SEEDS).filter((version) => Number(version) >= Number(UNNAMED_MODEL));
+  offer($("#model"), files ? [MODEL] : versions, MODEL);
+  offerSeeds();
+}
+
+/** Return the play with which each table of the chosen class begins. */
+const classTables = () => Array.from({ length: $("#tables").value }, (_, k) => (
+  { model: $("#model").value, v: VERSION, seed: $(k % 2 ? "#even" : "#odd").value, table: String(k + 1) }));
 
 export async function showCards() {
   const plays = classTables();
   const made = [];
   for (const play of plays) {
-    const sheet = await part(`${VERSION}/cards/flexible/${play.seed}`);
+    const sheet = await partOf(play, `cards/flexible/${play.seed}`);
     made.push(...sheet.cards.map((card) => roleCard(card, sheet, play)));
   }
   $("#local").hidden = !isLocal;
@@ -34,12 +55,14 @@ const numbers = (plays) => new Intl.ListFormat("en-GB").format(plays.map((play) 
 export async function showKey() {
   const plays = classTables();
   const made = [];
-  for (const [seed, russia] of [...[...new Set(plays.map((play) => play.seed))].map((each) => [each, "flexible"]), [FIRM_SEED, "firm"]]) {
-    const { text: consent, drafts, decisive } = await part(`${VERSION}/key/${russia}/${seed}`);
+  const flexible = [...new Map(plays.map((play) => [play.seed, { ...play, russia: "flexible" }])).values()];
+  for (const stakes of [...flexible, { model: MODEL, v: VERSION, seed: FIRM_SEED, russia: "firm" }]) {
+    const { seed, russia } = stakes;
+    const { text: consent, drafts, decisive } = await partOf(stakes, `key/${russia}/${seed}`);
     const tables = plays.filter((play) => play.seed === seed && russia === "flexible");
     const picked = tables.filter((play) => decisive.includes(ceasefireOf(play)));
     const who = tables.length ? `Tables: ${numbers(tables)}. With a cease-fire that was picked for a decisive order: ${numbers(picked) || "none"}.` : "For the homework.";
-    made.push(make("section", {}, make("h2", {}, `Seed ${seed}, ${russia} Russia: ${drafts.title}`), text(who),
+    made.push(make("section", {}, make("h2", {}, `${seedOf(stakes)}, ${russia} Russia: ${drafts.title}`), text(who),
       text(consent.join(" ")), comparison(drafts)));
     $("#key-method").textContent = `${drafts.note} The estimates are precomputed.`;
   }

@@ -3,15 +3,19 @@
 import { api, embedded, fetched, files, sent } from "./dom.js";
 import { isOnThisMachine, savePage } from "./sending.js";
 
-const { opening, stakes: seeds, firmSeed, released, lone, model, packed } = embedded("exercise");
+const { opening, seeds, lone, model, packed } = embedded("exercise");
 const bytes = new Blob([Uint8Array.from(atob(packed ?? ""), (letter) => letter.charCodeAt(0))]);
 const stored = packed && new Response(bytes.stream().pipeThrough(new DecompressionStream("gzip"))).json();
 export { opening };
 /** The current model version. A play of an earlier one keeps its own, and needs a server. */
 export const MODEL = String(model);
-export const STAKES = seeds.map(String);
+/** The model version of an address that names none. It is the last whose links and classes could leave it out. */
+export const UNNAMED_MODEL = "15";
+/** By model version, the precomputed seeds: the `flexible` ones, the `firm` one, and those of a class's `tables`. */
+export const STORED_SEEDS = seeds;
+export const STAKES = seeds[MODEL].flexible.map(String);
 /** The precomputed seed under which a firm Russia can sign. */
-export const FIRM_SEED = String(firmSeed);
+export const FIRM_SEED = String(seeds[MODEL].firm);
 /** The version of the rules. In version 1, whose links name none, the doctrine is chosen after the signing. */
 export const VERSION = "2";
 export const CEASEFIRES = 6;
@@ -34,8 +38,7 @@ const FIELDS = {
 
 export function write(play) {
   const changed = Object.entries(FIELDS).filter(([key, [usual]]) => key in play && play[key] !== usual).map(([key]) => [key, play[key]]);
-  const always = play.drafts || (play.model ?? MODEL) !== MODEL ? { model: MODEL, v: VERSION } : {}; // replies depend on both, so their link always names them
-  return String(new URLSearchParams({ ...always, ...Object.fromEntries(changed) }));
+  return String(new URLSearchParams({ model: MODEL, v: VERSION, ...Object.fromEntries(changed) })); // the stakes depend on both versions
 }
 export const linkTo = (play) => `${location.href.split("#")[0]}#${write(play)}`;
 /** Whether others cannot simply open this page's links: it is on this machine, or on a server, which needs its token. */
@@ -45,6 +48,7 @@ export const isLocal = !files || isOnThisMachine;
 export function read(address) {
   const given = new URLSearchParams(address);
   if (!given.has("v") && (given.has("drafts") || given.has("model"))) given.set("v", "1");
+  if (!given.has("model")) given.set("model", UNNAMED_MODEL);
   if (!given.has("at") && given.get("drafts")) given.set("at", given.get("doctrine") ? "story" : "reply"); // a link that was cut short
   return Object.fromEntries(Object.entries(FIELDS).map(([key, [usual, form]]) => {
     const value = given.get(key) ?? usual;
@@ -67,7 +71,7 @@ async function storedPart(path) {
 }
 
 const loaded = new Map(Object.entries(sent?.parts ?? {}));
-export async function part(path, version = MODEL) {
+async function part(path, version) {
   const [key, request] = [`${version}/${path}`, { path, model_version: Number(version) }];
   if (!loaded.has(key)) loaded.set(key, files ? await storedPart(path) : await api("exercise", request) ?? await api("exercise-estimates", request));
   return loaded.get(key);
@@ -102,10 +106,16 @@ export function newGame(play) {
   return { ...play, ceasefire: String(lone[play.seed] ?? lone[play.seed.at(-1) % 2 ? "odd" : "even"]) };
 }
 
-/** The precomputed seeds by model version. */
-const STORED_SEEDS = { ...released, [MODEL]: seeds };
 export const hasStoredModel = (play) => play.model in STORED_SEEDS;
-const hasStoredSeed = (play) => STORED_SEEDS[play.model].map(String).includes(play.seed) || (play.seed === FIRM_SEED && play.russia === "firm");
+
+function hasStoredSeed({ model: version, seed, russia }) {
+  const { flexible, firm } = STORED_SEEDS[version];
+  return flexible.map(String).includes(seed) || (seed === String(firm) && russia === "firm");
+}
+
+/** Return the model version of a role card that names a seed: the latest that offers the seed to a class. */
+export const modelOfCard = (seed) => Object.keys(STORED_SEEDS).findLast((version) => hasStoredSeed({ model: version, seed })) ?? MODEL;
+
 export const isPrecomputed = (play) => play.v === VERSION && hasStoredModel(play) && hasStoredSeed(play);
 
 /** Throw an error that says how to open a play, if this page cannot. */
