@@ -116,7 +116,7 @@ def remaining_steps(
     if dashboard.why_outdated():
         yield Step("python -m ceasefire.page.dashboard.precomputed", 500, dashboard.renew)
     if exercise.why_outdated():
-        yield Step("python -m ceasefire.game.exercise.precomputed", 900, exercise.renew)
+        yield Step("python -m ceasefire.game.exercise.precomputed", 1500, exercise.renew)
     for name in unmade(results):
         if name not in STUDIES and (names is None or name in names):
             do = partial(make_results, results, name, workers)

@@ -10,7 +10,7 @@ import pandas as pd
 import pytest
 
 from ceasefire.page.article import explainer, labels
-from ceasefire.page.article.findings import CommittedTable, findings
+from ceasefire.page.article.findings import GUARANTEES, CommittedTable, findings
 from ceasefire.page.article.first_section import DAYS, USUAL, YEAR
 from ceasefire.page.article.sweeps import assumptions, deterrence_curves, reliability_curve
 from ceasefire.page.document import ESTIMATES, served_page, stored
@@ -61,6 +61,25 @@ def test_the_committed_estimates_support_the_articles_words(answers):
     assert better.high < 0 < absent.low
     arming = found["arming"]
     assert arming["below"] < arming["above"] and arming["alone"].high < arming["plan"].low
+
+
+def test_the_committed_estimates_support_the_section_on_the_talks():
+    table = CommittedTable(ESTIMATES / "guarantees-answers.csv")
+    assert table.answer("guarantees.red-lines", "agreed.plan").value == 0
+    assert table.answer("guarantees.firm", "lasting_agreement.plan.change").low > 0
+    for guarantee in GUARANTEES:
+        assert table.answer("guarantees.firm", f"agreed_line_current.{guarantee}").value == 0
+    _, *guaranteed = (each["lasting"].value for each in findings(ESTIMATES)["talks"]["firm"].values())
+    assert max(guaranteed) - min(guaranteed) < 0.02
+
+
+@pytest.mark.slow
+def test_the_section_on_the_talks_has_the_numbers_of_the_finding():
+    section = served_page().partition('<section id="signed"')[2].partition("</section>")[0]
+    shown = re.findall(r"(\d+) last a year</tspan>, of (\d+) signed; (\d+) cede", section)
+    page = (ESTIMATES.parent / "index.md").read_text("utf-8")
+    rows = re.findall(r"(?m)^\| Firm: .*?\| (\d+)% +\| (\d+)% .*?\| \d+% +\| (\d+)%", page)
+    assert shown == [(lasting, signed, ceded) for signed, lasting, ceded in rows[:4]] and len(shown) == 4
 
 
 def test_nearly_all_the_gain_from_troops_in_place_assumes_that_a_new_war_would_hit_them():

@@ -97,9 +97,10 @@ def test_the_first_page_has_the_papers_findings_and_the_second_the_others():
     for part in main + further:
         assert re.match(r".+\?\n\n\*\*.+\.\*\*\n", part), part
         assert re.search(r"</summary>\n\n```python\n(.+\n){1,7}```\n\n</details>\n$", part), part
-        assert len(part.split()) < 350, part
+        assert len(re.sub(r"(?m)^\|.*", "", part).split()) < 350, part
     for part in main:
-        assert len(re.findall(r"^(?:\|:?--|!\[)", part, re.MULTILINE)) == 1, part
+        exhibits = 2 if part.startswith("Which guarantee") else 1  # its chart has the other assumptions
+        assert len(re.findall(r"^(?:\|:?--|!\[)", part, re.MULTILINE)) == exhibits, part
         assert "\n**What would change it.** " in part, part
 
 

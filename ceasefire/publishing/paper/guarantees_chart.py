@@ -69,13 +69,14 @@ def _frame(levels: Axes, gains: Axes) -> None:
     gains.set_xlabel("gain over Ukraine alone, points")
     gains.axvline(0, color=GREY, lw=0.8)
     for axes in (levels, gains):
-        axes.tick_params(axis="y", length=0)
+        axes.tick_params(axis="y", length=0, pad=6)
         axes.spines["left"].set_visible(False)
         for row in range(1, len(CASES), 2):
             axes.axhspan(row - 0.5, row + 0.5, color="0.95", lw=0, zorder=0)
-    legend = levels.legend(
-        loc="lower left",
-        bbox_to_anchor=(0, 1),
+    legend = gains.legend(
+        *levels.get_legend_handles_labels(),
+        loc="lower right",
+        bbox_to_anchor=(1, 1),
         ncols=len(SERIES),
         frameon=False,
         fontsize=TEXT_SIZE,
@@ -84,4 +85,4 @@ def _frame(levels: Axes, gains: Axes) -> None:
         handletextpad=0,
     )
     legend.set_in_layout(False)  # it spans both panels
-    levels.set_title(" ", size=TEXT_SIZE)
+    levels.set_title(" ", size=TEXT_SIZE)  # reserves its room

@@ -54,7 +54,7 @@ CEASEFIRE_DIGESTS = {
         "validation": -1188.379597892,
     },
 }
-TALKS_DIGESTS = {5: {"talks": -3468.120592772}}
+TALKS_DIGESTS = {6: {"talks": -3468.120592772}}
 """By version. A changed estimator needs a new version; edit an entry only if this test's own inputs change."""
 TOLERANCE = 1e-7
 GOLDEN_RATIO = (1 + 5**0.5) / 2
