@@ -31,4 +31,5 @@ def results_in_memory(study: Study, known: MutableMapping[str, bytes] | None = N
         else None
     )
     other_runs = runs[~is_ukraine_alone].reset_index(drop=True)
-    return Results.from_runs(study, other_runs, ukraine_alone, provenance=provenance_of(design))
+    results_class: type[Results] = study.declaration.results_class()
+    return results_class.from_runs(study, other_runs, ukraine_alone, provenance=provenance_of(design))

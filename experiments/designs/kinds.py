@@ -105,6 +105,10 @@ class StudyKind(ABC):
     """The names of the engines that can run a user's classes."""
     needs_preparation: bool
     """Whether `prepare` must be called before the runs."""
+    runs_in_threads: bool
+    """Whether threads of one process can simulate runs at the same time."""
+    step_runs: int | None
+    """The runs in one step of a piece of work (`experiments.running.in_memory`); None if the horizon decides."""
     has_attempts: bool
     """Whether a run can have several attempts; see `experiments.designs.attempts`."""
     runs_both_baselines: bool
@@ -235,6 +239,8 @@ class Ceasefires(StudyKind):
     engines = ENGINES
     engines_with_classes = ("mesa",)
     needs_preparation = False
+    runs_in_threads = True  # the compiled engine releases the interpreter's lock
+    step_runs = None
     has_attempts = False
     runs_both_baselines = True
     merges_baselines = True
@@ -325,6 +331,8 @@ class Talks(StudyKind):
     )
     engines_with_classes = ("compiled", "mesa")
     needs_preparation = True
+    runs_in_threads = False
+    step_runs = 10
     has_attempts = True
     runs_both_baselines = False
     merges_baselines = False

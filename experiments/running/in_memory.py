@@ -11,7 +11,7 @@ import math
 import threading
 import time
 from collections import UserDict
-from collections.abc import Collection, Iterable, MutableMapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, MutableMapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -22,7 +22,7 @@ from typing import TYPE_CHECKING, Any
 from environment.errors import RunFailed
 from experiments.designs.design import Design, Group, Shard
 from experiments.designs.study import DEFAULT_SEED
-from experiments.engines import DEFAULT_ENGINE, engine_path
+from experiments.engines import DEFAULT_ENGINE
 from experiments.running.plan import SweepPlan
 from experiments.running.shards import read_shard, run_shard
 from experiments.running.warmup import warm_at_first_use
@@ -32,6 +32,9 @@ from packaging_support.names import VERSION
 
 if TYPE_CHECKING:
     import pandas as pd
+    import pyarrow as pa
+
+    from experiments.settings.scenario import Scenario
 
 PIECE_SECONDS = 0.7
 """The time after which a piece of work starts no further step."""
@@ -74,6 +77,14 @@ def simulate_groups(
     RunFailed
         If a run fails.
     """
+    runs: pd.DataFrame = runs_of_groups(design, groups, known).to_pandas(use_threads=False)
+    return runs
+
+
+def runs_of_groups(
+    design: Design, groups: Collection[Group], known: MutableMapping[str, bytes] | None = None
+) -> pa.Table:
+    """Return the runs of `simulate_groups` as an Arrow table."""
     import pyarrow as pa
 
     plan, kept = _plan(design), {} if known is None else known
@@ -82,13 +93,12 @@ def simulate_groups(
         return read_shard(_remembered(plan, shard, kept), drop_unused=True).replace_schema_metadata(None)
 
     warm_at_first_use()
-    pool = ThreadPoolExecutor(processors(), "shard")  # the compiled engine releases the interpreter's lock
+    pool = ThreadPoolExecutor(processors() if design.study.declaration.runs_in_threads else 1, "shard")
     try:
         tables = [*pool.map(simulated, (shard for shard in design.shards() if shard.group in groups))]
     finally:
         pool.shutdown(cancel_futures=True)
-    runs: pd.DataFrame = pa.concat_tables(tables, promote_options="permissive").to_pandas(use_threads=False)
-    return runs
+    return pa.concat_tables(tables, promote_options="permissive")
 
 
 def simulate_piece(designs: Iterable[Design], known: MutableMapping[str, bytes]) -> tuple[int, int]:
@@ -108,14 +118,31 @@ def simulate_piece(designs: Iterable[Design], known: MutableMapping[str, bytes])
     # One shard after another, because only the set-up of the latest scenario is reused.
     while name := next((name for name, (_, shard) in shards.items() if done[name] < shard.count), ""):
         plan, shard = shards[name]
-        scenario = shard.group.scenario
-        years = max(1, float(scenario.values["scenario.days"]) / 365)
-        step = math.ceil((STEP_RUNS_WITH_RANGES if scenario.ranges else STEP_RUNS) / years)
+        step = plan.design.study.declaration.step_runs or _step_runs(shard.group.scenario)
         done[name] = min(shard.count, done[name] + step)
         known[name] = _completed(plan, replace(shard, count=done[name]), known.get(name))
         if time.monotonic() >= deadline:
             break
     return sum(done.values()), sum(shard.count for _, shard in shards.values())
+
+
+def _step_runs(scenario: Scenario) -> int:
+    years = max(1, float(scenario.values["scenario.days"]) / 365)
+    return math.ceil((STEP_RUNS_WITH_RANGES if scenario.ranges else STEP_RUNS) / years)
+
+
+def missing_runs(design: Design, known: Mapping[str, bytes]) -> int:
+    """Return the number of a design's runs that `known` lacks."""
+    plan = _plan(design)
+    return sum(shard.count - _runs_in(known.get(_name(plan, shard))) for shard in design.shards())
+
+
+def adopt_runs(design: Design, group: Group, runs: pa.Table, known: MutableMapping[str, bytes]) -> None:
+    """Add the runs of one of a design's groups to `known`, from a table in which they were stored."""
+    plan = _plan(design)
+    for shard in design.shards():
+        if shard.group is group and _runs_in(known.get(_name(plan, shard))) < shard.count:
+            known[_name(plan, shard)] = _completed(plan, shard, _as_file(runs))
 
 
 def copy_runs(
@@ -130,20 +157,25 @@ def copy_runs(
     source_of_run
         For each replication, the index of a source in which that run is known to be identical.
     """
-    import pyarrow.parquet as pq
-
     plan, source_plans = _plan(design), [*map(_plan, sources)]
 
     def selected(source: int, shard: Shard) -> bytes:
-        table, file = read_shard(_remembered(source_plans[source], shard, known)), io.BytesIO()
+        table = read_shard(_remembered(source_plans[source], shard, known))
         is_selected = [source_of_run[number] == source for number in table["replication"].to_pylist()]
-        pq.write_table(table.filter(is_selected), file, compression="none", use_dictionary=False)
-        return file.getvalue()
+        return _as_file(table.filter(is_selected))
 
     warm_at_first_use()
     for shard, *originals in zip(design.shards(), *(source.shards() for source in sources), strict=True):
         if _runs_in(known.get(_name(plan, shard))) < shard.count:
             known[_name(plan, shard)] = _completed(plan, shard, *starmap(selected, enumerate(originals)))
+
+
+def _as_file(runs: pa.Table) -> bytes:
+    import pyarrow.parquet as pq
+
+    file = io.BytesIO()
+    pq.write_table(runs, file, compression="none", use_dictionary=False)
+    return file.getvalue()
 
 
 def _remembered(plan: SweepPlan, shard: Shard, known: MutableMapping[str, bytes]) -> bytes:
@@ -192,4 +224,4 @@ def group_records(design: Design) -> list[dict[str, Any]]:
 
 def _plan(design: Design) -> SweepPlan:
     seed = DEFAULT_SEED if design.study.seed is None else design.study.seed
-    return SweepPlan(design, seed, engine_path(DEFAULT_ENGINE), None)
+    return SweepPlan(design, seed, design.study.declaration.engines[DEFAULT_ENGINE], None)
