@@ -17,6 +17,7 @@ from ceasefire.documents.briefing import shipped as briefings
 from ceasefire.game.exercise import precomputed as exercise
 from ceasefire.page.article import answers
 from ceasefire.page.ask import estimates as ask_estimates
+from ceasefire.page.ask import talks_answers
 from ceasefire.page.dashboard import precomputed as dashboard
 from ceasefire.publishing.paper.committed import CommittedEstimates
 from ceasefire.publishing.paper.plan import STUDIES, PaperPlan, PaperResults, with_wording_of
@@ -63,6 +64,7 @@ def outdated_steps(estimates: CommittedEstimates) -> dict[str, str]:
     reasons |= {f"briefing on {name}": briefings.why_outdated(name) for name in listed_frameworks()}
     reasons |= {"web answers": answers.why_outdated(), "package values": whole_deals.why_outdated()}
     reasons["estimates of Ask"] = ask_estimates.why_outdated()
+    reasons["talks of Ask"] = talks_answers.why_outdated()
     reasons["curves of the dashboard"] = dashboard.why_outdated()
     reasons["exercise"] = exercise.why_outdated()
     return {name: reason for name, reason in reasons.items() if reason}
@@ -113,6 +115,8 @@ def remaining_steps(
         yield Step("python -m ceasefire.page.article.answers", 240, answers.renew)
     if ask_estimates.why_outdated():
         yield Step("python -m ceasefire.page.ask.estimates", 2700, ask_estimates.renew)
+    if talks_answers.why_outdated():
+        yield Step("python -m ceasefire.page.ask.talks_answers", 900, talks_answers.renew)
     if dashboard.why_outdated():
         yield Step("python -m ceasefire.page.dashboard.precomputed", 500, dashboard.renew)
     if exercise.why_outdated():

@@ -6,6 +6,7 @@ import base64
 import io
 from typing import Any
 
+from matplotlib import rc_context
 from matplotlib.figure import Figure
 from matplotlib.text import Text
 
@@ -15,6 +16,9 @@ from analysis.formats.answer_table import answer_table
 from analysis.formats.table_files import signed_csv
 from analysis.results.result import Result
 from analysis.wording.notes import words_and_command
+
+CODE_ENDING = (")", "print(results)", "table = results.tidy()", "results.memo()", "")
+"""The last lines of the program that repeats an answer. They close the call that gives its ``results``."""
 
 
 def answer_words(result: Result, with_advice: bool = True) -> dict[str, Any]:
@@ -33,9 +37,12 @@ def answer_words(result: Result, with_advice: bool = True) -> dict[str, Any]:
     }
 
 
-def answer_chart(result: Result) -> dict[str, str]:
-    """Return the ``chart`` of a result as SVG, its ``title``, and an ``untitled`` copy to show below the answer."""
-    with house_style():
+def answer_chart(result: Result, is_compact: bool = False) -> dict[str, str]:
+    """Return the ``chart`` of a result as SVG, its ``title``, and an ``untitled`` copy to show below the answer.
+
+    A compact chart leaves its letters to the reader's fonts, since their outlines take most of the space.
+    """
+    with house_style(), rc_context({"svg.fonttype": "none" if is_compact else "path"}):
         figure = Figure(layout="constrained", label=RESIZABLE)
         axes = result.plot(figure.subplots())
         title = title_of(axes)
@@ -64,3 +71,8 @@ def answer_tables(result: Result) -> dict[str, str]:
 def answer_memo(result: Result) -> str:
     """Return the Word memo of a result in Base64."""
     return base64.b64encode(result.memo_content()).decode()
+
+
+def framework_file_code(name: str, text: str) -> list[str]:
+    """Return the lines of a program that write a visitor's framework to a file."""
+    return [f"with open({name!r}, 'w', encoding='utf-8') as file:", f"    file.write({text!r})", ""]

@@ -21,6 +21,7 @@ from ceasefire.page.article.first_section import ARM_LABELS, DAYS, USUAL, headli
 from ceasefire.page.article.sweeps import assumptions, deterrence_curves, reliability_curve
 from ceasefire.page.ask.controls import CONTROLS, HINTS
 from ceasefire.page.ask.screen import screen_data
+from ceasefire.page.ask.talks_controls import TALKS_CONTROLS, TALKS_HINTS
 from ceasefire.page.finding_links import linked_findings, with_links_to_sections
 from ceasefire.page.replay.map import front_line as front_line
 from ceasefire.page.theme import style_sheet
@@ -38,6 +39,8 @@ from packaging_support.names import VERSION
 SITE = Path(__file__).with_name("site")
 DATA = SITE / "data"
 """Root folder of the repository or of the installed package."""
+TALKS_ANSWERS = SITE.with_name("ask") / "talks_answers.json"
+"""What `page.ask.talks_answers` precomputes. A served page fetches it only when it is needed."""
 FINDINGS = ROOT / "docs" / "findings"
 PAPER, ESTIMATES = FINDINGS / "paper.pdf", FINDINGS / "estimates"
 REPORTS = ("unn2026", "paris2026")
@@ -82,7 +85,8 @@ def single_file(data: Mapping[str, Any], documents: bool = False, url: str = "")
         Public address of that folder, if known.
     """
     assets = _assets("main.js", "style", "ask", "replay", "seat")
-    return _render(data, files=True, documents=documents, url=url, **assets)
+    embedded = {**data, "ask-talks": json.loads(TALKS_ANSWERS.read_text("utf-8"))}
+    return _render(embedded, files=True, documents=documents, url=url, **assets)
 
 
 @cache
@@ -140,6 +144,8 @@ def _render(
         answers=answers,
         controls=CONTROLS,
         hints=HINTS,
+        talks_controls=TALKS_CONTROLS,
+        talks_hints=TALKS_HINTS,
         rests_on=declared(),
         days=DAYS,
         scene=headline(position),

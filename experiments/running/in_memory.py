@@ -11,7 +11,7 @@ import math
 import threading
 import time
 from collections import UserDict
-from collections.abc import Collection, Iterable, Mapping, MutableMapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, MutableMapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -134,15 +134,18 @@ def _step_runs(scenario: Scenario) -> int:
 def missing_runs(design: Design, known: Mapping[str, bytes]) -> int:
     """Return the number of a design's runs that `known` lacks."""
     plan = _plan(design)
-    return sum(shard.count - _runs_in(known.get(_name(plan, shard))) for shard in design.shards())
+    counts = {_name(plan, shard): shard.count for shard in design.shards()}  # equal groups share their runs
+    return sum(count - _runs_in(known.get(name)) for name, count in counts.items())
 
 
-def adopt_runs(design: Design, group: Group, runs: pa.Table, known: MutableMapping[str, bytes]) -> None:
-    """Add the runs of one of a design's groups to `known`, from a table in which they were stored."""
+def adopt_runs(
+    design: Design, group: Group, read: Callable[[], pa.Table], known: MutableMapping[str, bytes]
+) -> None:
+    """Add the runs of one of a design's groups to `known` if it lacks them. `read` returns their stored table."""
     plan = _plan(design)
     for shard in design.shards():
         if shard.group is group and _runs_in(known.get(_name(plan, shard))) < shard.count:
-            known[_name(plan, shard)] = _completed(plan, shard, _as_file(runs))
+            known[_name(plan, shard)] = _completed(plan, shard, _as_file(read()))
 
 
 def copy_runs(

@@ -116,7 +116,7 @@ def test_a_file_on_a_disk_answers_by_keyboard_on_a_phone(browser, tmp_path):
     with browser.new_context(viewport={"width": 390, "height": 750}, offline=True) as context:
         page = open_page(context.new_page(), (tmp_path / "index.html").as_uri())
         page.locator("nav a[href='#ask']").press("Enter")
-        for _ in page.locator("[data-q]").all():
+        for _ in page.locator("#ask-topic, [data-q]").all():
             page.keyboard.press("Tab")
         for key in ("Tab", "Tab", "Tab", "ArrowRight", "Tab", "Tab", "Tab", "ArrowRight"):
             page.keyboard.press(key)

@@ -204,6 +204,7 @@ def results(tmp_path, monkeypatch):
     monkeypatch.setattr("ceasefire.game.exercise.precomputed.why_outdated", str)
     monkeypatch.setattr("ceasefire.page.dashboard.precomputed.why_outdated", str)
     monkeypatch.setattr("ceasefire.page.ask.estimates.why_outdated", str)
+    monkeypatch.setattr("ceasefire.page.ask.talks_answers.why_outdated", str)
     return PaperResults(load_plan(), tmp_path)
 
 

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
+from contextlib import contextmanager
 from textwrap import shorten
 
 from analysis.wording.setting_words import setting_label, value_words
@@ -40,6 +42,15 @@ class Refusal(BadInput):
         if key and is_range(key, self.received):
             advice += " To compare several values, use “Vary one setting”."
         return f"Correct “{label}”, which cannot be {shorten(received, LONGEST_VALUE)}. Allowed: {allowed}.{advice}"
+
+
+@contextmanager
+def refusing() -> Iterator[None]:
+    """Turn a `BadInput` into a `Refusal`."""
+    try:
+        yield
+    except BadInput as fault:
+        raise Refusal(fault.field, fault.received, fault.allowed, nearest=fault.nearest) from fault
 
 
 def with_labels(text: str) -> str:

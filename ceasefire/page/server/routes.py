@@ -24,6 +24,7 @@ from starlette.staticfiles import StaticFiles
 from ceasefire.page.document import (
     PAPER,
     SITE,
+    TALKS_ANSWERS,
     exercise_page,
     findings_page,
     front_line,
@@ -96,6 +97,7 @@ class Endpoint(NamedTuple):
 def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[str, Endpoint]:
     """Import the model and return the API endpoints by name."""
     from ceasefire.page.ask import more as ask_more
+    from ceasefire.page.ask.talks import ask_talks
     from ceasefire.page.exercise import Parts
     from ceasefire.page.request import (
         CeasefireRequest,
@@ -127,7 +129,9 @@ def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[
         "stored": Endpoint(lambda data: folders.stored_answer(root, data), slow=True),
         "stored-run": Endpoint(lambda data: folders.stored_run(root, data), slow=True),
         "ask": Endpoint(ask_more.ask, slow=True),
+        "ask-talks": Endpoint(ask_talks, slow=True),
         "design": Endpoint(next_piece, slow=True),
+        "design-talks": Endpoint(ask_talks, slow=True),
         "talks": Endpoint(lambda data: negotiation.talks(data, progress), slow=True),
     }
 
@@ -225,6 +229,7 @@ def application(results: Path, rules: AccessRules) -> Starlette:
             Route("/findings.html", _findings),
             Route("/paper.pdf", lambda request: FileResponse(PAPER, filename="ceasefire-paper.pdf")),
             Route("/colours.css", lambda request: Response(style_sheet(), media_type="text/css")),
+            Route("/data/ask-talks.json", lambda request: FileResponse(TALKS_ANSWERS)),
             Route("/data/front.json", lambda request: JSONResponse(front_line())),
             Route("/data/settings.json", lambda request: JSONResponse(_settings())),
             Route("/briefing/{name}.html", briefing),

@@ -1,6 +1,6 @@
 // Convert between the state of the web app (the view) and the URL fragment. Values out of range are corrected.
 
-import { CONTROLS, DEFAULTS, PRESETS, SURVIVAL, assumptions, differing, earlierDefaults, isSpecial, plainFramework, storedAnswer } from "./assumptions.js";
+import { CONTROLS, DEFAULTS, PRESETS, SURVIVAL, TALKS_CONTROLS, assumptions, differing, earlierDefaults, isSpecial, plainFramework, storedAnswer } from "./assumptions.js";
 import { decode, encode } from "./design.js";
 import { all, files, json, knownSettings, optional, sent } from "./dom.js";
 import { specs } from "./settings.js";
@@ -17,7 +17,8 @@ const UNVERSIONED_GAME = { v: "1", game: "1-8" };
 const RANGE = /^-?[\d.e-]+\.\.-?[\d.e-]+$/;
 /** The quantities that a target of release 0.6 names as its goal, and the bound that each stands for. */
 const FORMER_GOALS = { survival: "at_least", contribution: "at_least", war_risk: "at_most" };
-const PLAIN = { ...DEFAULTS, day: 365, square: null, q: "plan", quantity: SURVIVAL, part: "", design: "", talks: null, guarantee: "plan", seat: "", v: "", game: "", choices: "", orders: "", folder: "", about: "", tool_model: "" };
+const TALKS_DEFAULTS = Object.fromEntries(TALKS_CONTROLS.map(({ name, usual }) => [name, usual]));
+const PLAIN = { topic: "", ...TALKS_DEFAULTS, ...DEFAULTS, day: 365, square: null, q: "plan", quantity: SURVIVAL, part: "", design: "", talks: null, guarantee: "plan", seat: "", v: "", game: "", choices: "", orders: "", folder: "", about: "", tool_model: "" };
 
 /** Return the framework, scenario and settings of a cease-fire, with defaults for whatever is missing. */
 export const one = (choice) => ({ ...Object.fromEntries(Object.keys(USUAL).map((key) => [key, choice[key] ?? USUAL[key]])), settings: { ...choice.settings } });
@@ -41,13 +42,13 @@ function fillControls(view, given, defaults) {
 
 /** Put the question, plan or negotiation of a link under the earlier model version that it names. Return notes on the rest. */
 function keepModel(view, given, model) {
-  if (view.at === "ask" || view.own) {
+  if ((view.at === "ask" && !view.topic) || view.own) {
     fillControls(view, given, earlierDefaults(model));
     const own = one(view.own ?? (isSpecial(view) ? storedAnswer(view).asked : assumptions(view, model)));
     own.settings.model_version ??= Number(model);
     Object.assign(view, { q: "own", own });
   }
-  if (["design", "talks"].includes(view.at) || view.design || view.talks !== null) view.tool_model ||= model;
+  if (["design", "talks"].includes(view.at) || view.design || view.talks !== null || view.topic) view.tool_model ||= model;
   const isPublished = ARTICLE.includes(view.at) || view.part === "briefing";
   return isPublished ? [`This link was made with model version ${model}. The published results here are those of version ${MODEL}.`] : [];
 }
@@ -64,7 +65,7 @@ function section(given) {
   if (anchor || given.has("seat")) return anchor ?? "seat";
   if (given.has("folder")) return "folders";
   if (given.get("q") !== "own" && ["run", "hour", "cease-fire"].some((key) => given.has(key))) return "stage";
-  return ["q", "own", "vary", "target", "quantity"].some((key) => given.has(key)) ? "ask" : ["design", "talks"].find((key) => given.has(key)) ?? "answer";
+  return ["q", "own", "vary", "target", "quantity", "topic"].some((key) => given.has(key)) ? "ask" : ["design", "talks"].find((key) => given.has(key)) ?? "answer";
 }
 
 /** Return the URL fragment of a view. Without a server (`isForFile`), the controls of Ask do not imply the replay's settings. */
@@ -163,6 +164,8 @@ export async function read(address) {
   const view = {
     ...watched, seed: whole("seed", seed, 64n), replication: whole("replication", replication, 32n),
     ...Object.fromEntries(CONTROLS.map(({ name, words }) => [name, among(name, given.get(name), Object.keys(words), PLAIN[name])])),
+    topic: among("topic", given.get("topic"), ["", "talks"], PLAIN.topic),
+    ...Object.fromEntries(TALKS_CONTROLS.map(({ name, values, usual }) => [name, among(name, plainFramework(given.get(name)), values, usual)])),
     day: among("day", given.get("day"), grid.days, PLAIN.day),
     square: within("square", given.get("square"), 0, null, null),
     hour: within("hour", given.get("hour"), 0, null, null),

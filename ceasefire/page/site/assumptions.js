@@ -14,6 +14,11 @@ export const CONTROLS = all("#ask-controls fieldset").map((group) => ({
   name: group.name, ...group.dataset, ...overrides[group.name], words: Object.fromEntries(all("[data-words]", group).map((each) => [each.value, each.dataset.words])),
 }));
 export const DEFAULTS = Object.fromEntries(CONTROLS.map(({ name, usual }) => [name, usual]));
+/** The `name`, `usual` value and `values` of each control of the question on the talks. */
+export const TALKS_CONTROLS = all("#talks-controls fieldset").map((group) => ({
+  name: group.name, usual: group.dataset.usual, values: all("input, option", group).map(({ value }) => value),
+}));
+export const talksChoices = (view) => Object.fromEntries(TALKS_CONTROLS.map(({ name }) => [name, view[name]]));
 /** Return the defaults that differ under an earlier `model` version, by the name of their control. */
 export const earlierDefaults = (model) => earlier[model] ?? {};
 

@@ -6,6 +6,7 @@ import { assumptions, plainFramework, plainSetting } from "./assumptions.js";
 import { MEASURES, PLAN, TIERS, changed, decode, encode, field, fieldName, form, same, toml } from "./design.js";
 import { $, all, failure, files, hasAnswer, inPieces, keyOf, latest, make, save, shape } from "./dom.js";
 import { downloads } from "./download.js";
+import { talksAnswer } from "./talks_answer.js";
 
 const FILE = "my-plan.toml";
 const LAST_HOUR = form.choices.deadline_hours.at(-1)[0];
@@ -38,10 +39,30 @@ function result(answer) {
 export function designer(view, { remember, watch }) {
   let plan = PLAN;
   let comparing = null; // the request that is being simulated
+  let negotiated = null; // the key of the request that was taken to the talks
+  const talks = talksAnswer($("#design-talks"), "design-talks");
   const updates = []; // each function brings one element up to date, so that keyboard focus is never lost
   function request() {
     const assumed = assumptions({ ...view, response: "plan" }, view.tool_model); // a design is always compared with the plan
     return { ...assumed, settings: { ...assumed.settings, ...toolSettings(view) }, text: toml(plan) };
+  }
+
+  function talksRequest() {
+    const { framework, settings, text } = request();
+    return { offered: framework, russia: view.russia, pressure: view.pressure, settings, text };
+  }
+
+  function negotiate() {
+    negotiated = keyOf(talksRequest());
+    talks.offer(talksRequest());
+  }
+
+  /** Show the talks only while they match the plan and the assumptions. */
+  function drawTalks() {
+    if (negotiated === keyOf(talksRequest())) return;
+    negotiated = null;
+    if (hasAnswer("design-talks", talksRequest())) negotiate();
+    else talks.clear();
   }
 
   const isCompared = () => hasAnswer("design", request());
@@ -130,6 +151,7 @@ export function designer(view, { remember, watch }) {
   /** Update the form. The last comparison is shown only while it matches the plan and the assumptions. */
   function draw() {
     for (const update of updates) update();
+    drawTalks();
     const { framework, settings } = request();
     $("#design-command").textContent = ["ceasefire compare", FILE, plainFramework(framework), ...Object.entries(settings).map((pair) => `--set ${plainSetting(pair).join("=")}`)].join(" ");
     $("#design-result").replaceChildren(...(isCompared() ? result(latest.design.answer.answer) : []));
@@ -141,6 +163,7 @@ export function designer(view, { remember, watch }) {
   $("#design-general").append(...form.general.flatMap((text) => sentence(text)));
   $("#design-steps").append(...TIERS.map(step));
   Object.assign($("#design-compare"), { hidden: files, onclick: compare });
+  Object.assign($("#design-negotiate"), { hidden: files, onclick: negotiate });
   $("#design-stop").onclick = () => interrupt("Stopped.");
   Object.assign($("#design-watch"), { hidden: files, onclick: () => watch({ ...request(), replication: view.replication }) });
   $("#design-save").onclick = () => save(FILE, toml(plan));
@@ -148,6 +171,6 @@ export function designer(view, { remember, watch }) {
   return {
     assume: draw,
     show() { plan = decode(view.design); draw(); },
-    unsaved: () => !isCompared() && "The file has your plan but no result, because the plan has not been compared.",
+    unsaved: () => (negotiated ? talks.unsaved() : !isCompared() && "The file has your plan but no result, because the plan has not been compared."),
   };
 }

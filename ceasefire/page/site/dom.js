@@ -35,7 +35,7 @@ export const failure = (error, retry, opening = "") => make("span", { className:
   error instanceof Refusal ? "" : link("Try again", () => retry()));
 
 /** Return a function that shares the result of `load` among its callers. A failure is not kept. */
-function once(load) {
+export function once(load) {
   let loading;
   return () => loading ??= load().catch((error) => { loading = undefined; throw error; });
 }
@@ -77,7 +77,7 @@ export const knownSettings = once(() => json("data/settings.json"));
 /** In a downloaded page: the address of its view, and the model's answers that the view needs. */
 export const sent = embedded("sent");
 /** The latest request and response of the endpoints that a downloaded page needs. */
-export const latest = { run: null, why: null, ask: null, design: null, talks: null, ...sent?.answers };
+export const latest = { run: null, why: null, ask: null, design: null, talks: null, "ask-talks": null, "design-talks": null, ...sent?.answers };
 const sortedKeys = (_, value) => (value?.constructor === Object ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value);
 /** Return a text that is the same for equal requests, in whatever order their settings were made. */
 export const keyOf = (request) => JSON.stringify(request ?? {}, sortedKeys);
@@ -110,16 +110,21 @@ export async function api(name, data, signal) {
 }
 
 let piece = Promise.resolve();
+/** Call an endpoint after the earlier pieces, since the server limits each visitor's pending requests. Skip an outdated call. */
+export function inTurn(name, request, isCurrent) {
+  piece = piece.catch(() => {}).then(() => (isCurrent() ? api(name, request) : {}));
+  return piece;
+}
+
 /**
  * Repeat a request to an endpoint that simulates about a second at a time, and return its answer. `progress` receives
- * the percentage that is done. Return nothing as soon as the request is no longer current.
+ * the percentage that is done, and any status in words. Return nothing as soon as the request is no longer current.
  */
 export async function inPieces(name, request, isCurrent, progress = () => {}) {
   while (isCurrent()) {
-    piece = piece.catch(() => {}).then(() => isCurrent() && api(name, request)); // the server limits each visitor's pending requests
-    const { answer, done, of } = await piece;
+    const { answer, done, of, status } = await inTurn(name, request, isCurrent);
     if (isCurrent() && answer) return answer;
-    if (isCurrent()) progress(Math.floor(100 * done / of));
+    if (isCurrent()) progress(Math.floor(100 * done / of), status);
   }
   return undefined;
 }

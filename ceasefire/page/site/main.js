@@ -3,7 +3,8 @@
 import { read, write } from "./address.js";
 import { analysts } from "./analysts.js";
 import { ask } from "./ask.js";
-import { SURVIVAL } from "./assumptions.js";
+import { askTalks } from "./ask_talks.js";
+import { SURVIVAL, talksChoices } from "./assumptions.js";
 import { $, all, failure, json, optional, prose, sent } from "./dom.js";
 import { designer } from "./designer.js";
 import { explainer } from "./explainer.js";
@@ -71,12 +72,19 @@ const question = ask(view, {
     ownQuestion.show();
   },
 });
+/** Apply a change to the topic of "Ask" or to its question on the talks, which the plan designer uses too. */
+function editTalks(change, way) {
+  Object.assign(view, change);
+  talksQuestion.show();
+  design.assume();
+  remember(way, "ask");
+}
+const talksQuestion = askTalks(view, { choose: editTalks });
 
 const tools = analysts({
   watch,
   ask(own) {
-    Object.assign(view, { q: "own", own, vary: null, quantity: SURVIVAL });
-    remember("push", "ask");
+    editTalks({ topic: "", q: "own", own, vary: null, quantity: SURVIVAL }, "push");
     scrollToSection("ask");
     player.describe();
     question.open();
@@ -86,14 +94,22 @@ const tools = analysts({
 });
 const ownResults = folders(view, { remember, watch });
 
-share(view, { ask: ownQuestion, design, seat: game, stage: player, talks });
+share(view, { ask: { unsaved: () => (view.topic ? talksQuestion : ownQuestion).unsaved() }, design, seat: game, stage: player, talks });
 
 theme();
 
+/** Follow a link to a question on the talks, and keep the rest of the view. */
+async function openTalks(address) {
+  const { view: linked } = await read(address);
+  editTalks({ topic: linked.topic, ...talksChoices(linked) }, "push");
+  scrollToSection("ask");
+  $("#ask").focus({ preventScroll: true });
+}
 addEventListener("click", (event) => { // following a link within the page would overwrite the view in the URL
   const anchor = event.target.closest('a[href^="#"]:not(#reveal)');
   if (!anchor || event.ctrlKey || event.metaKey || event.shiftKey) return;
   event.preventDefault();
+  if (anchor.hash.startsWith("#topic=")) return void openTalks(anchor.hash.slice(1));
   const target = $(anchor.getAttribute("href"));
   if (target.id === "folders") Object.assign(view, { folder: "", about: "" }); // the menu opens the newest
   remember("push", target.closest("section").id);
@@ -116,6 +132,7 @@ async function begin(address, isNew) {
   Object.assign(view, found);
   reveal(view.at);
   question.open();
+  talksQuestion.show();
   screens.show();
   design.show();
   if (view.square !== found.square) mended.push("square");

@@ -30,6 +30,8 @@ function score(word, weights, { ending, related, whole, begun }) {
 /** Return the topics of a query that no setting describes, each with a `text` and the `keys` of the nearest settings. */
 export const omissionsIn = (query, given) => given.omissions.filter(({ pattern }) => new RegExp(pattern).test(plain(query)));
 
+export const isAboutTalks = (query, given) => new RegExp(given.talks.pattern).test(plain(query));
+
 /** Return the `specs` that match every word of a query or, if none does, every word that is not an amount. */
 export function ranked(query, specs, given) {
   const words = wordsOf(query, given);

@@ -3,7 +3,7 @@
 import { plainSetting } from "./assumptions.js";
 import { $, Refusal, make } from "./dom.js";
 import { isHeadcount, typedNumber, typedText } from "./numbers.js";
-import { omissionsIn, ranked } from "./search.js";
+import { isAboutTalks, omissionsIn, ranked } from "./search.js";
 
 const MOST_SHOWN = 60;
 
@@ -79,7 +79,9 @@ export function search(known, label, fieldOf, isListed, { among = () => specs(kn
     const nearest = omissions.flatMap(({ keys }) => keys).flatMap((key) => among().filter((spec) => spec.key === key));
     const found = [...new Set([...nearest, ...(query ? ranked(query, among(), known.search) : among().filter(isListed))])];
     fields.replaceChildren(...omissions.map(({ text }) => make("p", { className: "omission", role: "status" }, text)), ...found.slice(0, MOST_SHOWN).map(fieldOf));
-    if (query && !found.length && !omissions.length) fields.append("Nothing matches this search.");
+    const { address, words } = known.search.talks;
+    if (isAboutTalks(query, known.search)) fields.prepend(make("p", { className: "to-talks" }, make("a", { href: address }, words)));
+    if (query && !fields.firstChild) fields.append("Nothing matches this search.");
     if (found.length > MOST_SHOWN) fields.append(`These are the first ${MOST_SHOWN} of ${found.length} matches. Add a word to narrow the search.`);
   };
   box.oninput();

@@ -13,6 +13,7 @@ from analysis.wording.labels import framework_title
 from analysis.wording.phrases import capital
 from analysis.wording.setting_words import setting_label, value_words
 from ceasefire.page.ask.labels import with_labels
+from ceasefire.page.ask.talks_controls import SEARCHED
 from ceasefire.page.request import MOST_DAYS
 from environment.data import tables
 from environment.frameworks import framework as frameworks
@@ -99,6 +100,7 @@ def _search(quantities: list[dict[str, Any]], menus: dict[str, dict[str, str]]) 
         "begun": search.BEGINNING,
         "amount": search.AMOUNT,
         "omissions": [_omission(omission) for omission in OMISSIONS],
+        "talks": SEARCHED,
     }
     return {"index": index, **search.vocabulary(), **rules}
 
