@@ -31,7 +31,7 @@ def test_each_section_and_its_finding_link_to_each_other(page):
     page.click(":target + p a")
     page.wait_for_selector("html[data-ready]")
     assert page.is_disabled("#guarantee [value=ad-hoc]")
-    page.get_by_label("Guarantee").select_option("snapback")
+    page.locator("#talks").get_by_label("Guarantee").select_option("snapback")
     page.wait_for_selector("#negotiation:has-text('Guarantee: Snapback')")
 
 
