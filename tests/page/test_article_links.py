@@ -27,12 +27,21 @@ def test_each_section_and_its_finding_link_to_each_other(page):
         assert (link.partition("#")[2] or "answer") == SECTIONS[name][0]
     page.get_by_role("link", name="Article", exact=True).click()
     page.get_by_role("link", name="whether the sides would sign one").click()
+    page.locator("#signed .finding-link a").click()
     assert "signed and lasts" in page.inner_text(":target")
     page.click(":target + p a")
     page.wait_for_selector("html[data-ready]")
+    page.locator("#signed").get_by_role("link", name="Follow one negotiation").click()
     assert page.is_disabled("#guarantee [value=ad-hoc]")
     page.locator("#talks").get_by_label("Guarantee").select_option("snapback")
     page.wait_for_selector("#negotiation:has-text('Guarantee: Snapback')")
+
+
+def test_two_clicks_lead_from_the_articles_top_to_the_chance_and_price_of_a_lasting_deal(page):
+    page.get_by_role("link", name="whether the sides would sign one").click()
+    assert page.locator("#signed svg").is_visible() and "Donetsk" in page.inner_text("#signed")
+    page.get_by_role("link", name="Ask about the talks").click()
+    page.wait_for_selector("#talks-answer .exhibit:has-text('ceded')")
 
 
 def test_the_endings_add_up_and_a_phone_has_the_labels_in_the_order_of_their_dots(page):
