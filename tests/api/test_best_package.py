@@ -50,7 +50,7 @@ def test_a_package_that_the_most_likely_stakes_rule_out_can_be_signable(monkeypa
     monkeypatch.setattr("ceasefire.api.best_package.CHOOSING_DRAWS", CHOOSING_DRAWS[:20])
     settings = {"talks.on_the_table": "binding", "russia_position": "flexible"}
     setting = resolve_talks(settings=settings)
-    table = np.zeros((4, setting.space.size, len(FEATURES)))
+    table = np.zeros((4, setting.space.size + 1, len(FEATURES)))
     table[..., PEACE] = 1.0
     gain = Packages(setting, table, 1, 4).likely_gains[:, RUSSIA].max()
     setting = resolve_talks(settings=settings | {"stakes.line.current.russia": -gain - 0.01})

@@ -67,10 +67,9 @@ def test_one_attempt_gives_the_answer_of_several_and_each_resumes_the_other(tmp_
         sweep(quantity="ever_agreed", out=tmp_path / "one", resume=True)
 
 
-def test_a_published_study_keeps_monitoring_only_unless_it_gets_another_guarantee():
-    published = load_study("commitment")
-    assert configured(published).ukraine_alone is None
-    assert configured(published.model_copy(update={"framework": "snapback"})).ukraine_alone
+def test_a_built_in_study_has_ukraine_alone_as_its_baseline():
+    study = configured(load_study("commitment"))
+    assert (study.ukraine_alone, study.monitoring_only) == (True, False)
 
 
 def test_stored_talks_that_ignored_their_framework_are_read_as_those_of_the_plan():

@@ -175,11 +175,11 @@ def test_monitoring_only_is_simulated_only_for_an_answer_that_uses_it():
         parse_study(GRID | {"monitoring_only": False}, "test")
 
 
-def test_the_built_in_and_published_talks_keep_their_attempts_and_baseline():
+def test_the_built_in_and_published_talks_keep_their_attempts():
     for name in (*shipped_studies(), "paper/guarantees.toml", "paper/pressure-halved.toml"):
         if (study := load_study(name)).kind == "talks":
             run = configured(study)
-            assert run.settings == study.settings and run.monitoring_only is not False, name
+            assert run.settings == study.settings, name
 
 
 @pytest.mark.slow

@@ -199,8 +199,9 @@ STUDY = 'title = "Speed"\nquestion = "Does speed matter?"\nruns = 500\n'
 @pytest.fixture
 def results(tmp_path, monkeypatch):
     """Return an empty folder of results, and treat all precomputed files as up to date."""
-    for stored in (shipped, answers, worth):
+    for stored in (shipped, answers):
         monkeypatch.setattr(stored, "stale", list)
+    monkeypatch.setattr(worth, "why_outdated", str)
     monkeypatch.setattr("ceasefire.game.exercise.precomputed.why_outdated", str)
     monkeypatch.setattr("ceasefire.page.dashboard.precomputed.why_outdated", str)
     monkeypatch.setattr("ceasefire.page.ask.estimates.why_outdated", str)

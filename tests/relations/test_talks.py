@@ -43,8 +43,10 @@ from experiments.talks.run_cache import simulate_runs, with_own_set
 from experiments.talks.setting import Setting, resolve_talks
 from experiments.talks.terms import ceasefire
 from experiments.talks.worth import Times
+from tests.support.talks_tables import ONE_WAR
 
 SWITCHES = {"talks.consistent_expectations": 1, "response.by_measure": 1, "verification.updates_cases": 1}
+SWITCHES |= ONE_WAR | {"worth.years": 2.0}  # for `ClosedForm`; test_whole_deal_talks.py has the other rules
 GUARANTEES = ("multi-tier", "multi-tier-europe", "collective-defence", "ad-hoc")
 TERMS = ("5", "15", "20", "30", "50")
 SIDE_ISSUES = ("deployment", "monitoring", "army", "reconstruction", "sanctions", "binding")

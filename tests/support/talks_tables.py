@@ -19,6 +19,8 @@ QUIET = {"talks.breakdown_per_year": 0.0, "talks.uncertainty": "none"}
 """Settings without random breakdown or uncertainty."""
 GIVES_WAY = {"talks.red_lines": "cost", "weight.russia.aims": 0.0, "talks.pressure_on_russia": 1.0}
 """Settings for a Russia that trades its red lines, so that the talks reach agreement."""
+ONE_WAR = {"forecast.final_share": 1.0, "talks.good_faith": 0}
+"""Settings for hand-made tables of outcomes, which have no unsigned cease-fire and need not be possible."""
 
 
 def talks_keys(**settings):

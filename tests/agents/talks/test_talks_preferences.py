@@ -19,7 +19,7 @@ from environment.talks.packages import space as space_of
 from environment.talks.parameters import is_drawn, schema
 from environment.talks.parameters import values as shipped
 from experiments.talks.earlier.preferences import EarlierPreferences
-from tests.support.talks_tables import GIVES_WAY
+from tests.support.talks_tables import GIVES_WAY, ONE_WAR
 
 type Words = dict[str, str]
 
@@ -34,7 +34,7 @@ PACKAGES: list[Words] = [
 
 
 def values(settings: dict[str, Any]) -> dict[str, Any]:
-    return shipped(GIVES_WAY | {"talks.guarantee": "negotiated"} | settings)
+    return shipped(GIVES_WAY | ONE_WAR | {"talks.guarantee": "negotiated"} | settings)
 
 
 def space_with(packages: list[Words]) -> Space:
@@ -135,7 +135,7 @@ def test_gains_from_territory_scale_with_the_remaining_disputed_area():
 
 def test_by_default_only_russia_has_absolute_red_lines():
     whole = space_of()
-    found = Preferences(whole, shipped({}), worth_of(whole.size)).gains(KM2)
+    found = Preferences(whole, shipped({}), worth_of(whole.size + 1)).gains(KM2)
     own = {"deployment": ("none",), "sequence": ("comprehensive",), "line": ("zone", "withdrawal")}
     assert np.array_equal(found[:, RUSSIA] > REFUSED, whole.has(own))
     assert (np.delete(found, RUSSIA, axis=1) > REFUSED).all()
@@ -143,7 +143,7 @@ def test_by_default_only_russia_has_absolute_red_lines():
 
 def test_russia_does_not_refuse_unavoidable_or_obsolete_red_lines():
     first = space_of("line guarantee")  # all have the cease-fire first
-    known = Preferences(first, shipped({}), worth_of(first.size))
+    known = Preferences(first, shipped({}), worth_of(first.size + 1))
     assert np.array_equal(known.gains(KM2)[:, RUSSIA] == REFUSED, first.has({"line": ("current",)}))
     assert (known.gains(0.0) > REFUSED).all()
 

@@ -17,7 +17,7 @@ from environment.rules.draws import HOUR
 from environment.talks.packages import PARTIES, PRINCIPALS, space
 from experiments.talks import course
 from experiments.talks.setting import resolve_talks
-from tests.relations.test_talks import random_preferences, random_setting, random_values
+from tests.relations.test_talks import SWITCHES, random_preferences, random_setting, random_values
 from tests.support.talks_tables import Fixed, Sloped, line_space, table_of, talks_keys
 
 SPACE = space("line army sanctions monitoring")
@@ -182,7 +182,7 @@ def test_cached_gains_are_those_of_fresh_preferences_at_every_area(lines):
 @pytest.mark.parametrize("protocol", ["mediated", "alternating"])
 def test_neither_shared_preferences_nor_the_log_change_a_run(protocol, monkeypatch):
     short = talks_keys(protocol=protocol, on_the_table="line army", horizon_days=60.0, deadline_days=50.0)
-    setting = resolve_talks(settings=short | talks_keys(hypotheses=5))
+    setting = resolve_talks(settings=SWITCHES | short | talks_keys(hypotheses=5))
     worth = random_values(np.random.default_rng(5), setting)
     monkeypatch.setattr(worth, "plausible_error", lambda batch: 0.01 * (batch + 1))
     monkeypatch.setattr(course._Run, "_truce", lambda run, code: True)

@@ -12,6 +12,7 @@ from experiments.talks.earlier.added_effects import AddedEffects
 from experiments.talks.revaluation import BATCH, REVALUED
 from experiments.talks.setting import resolve_talks
 from experiments.talks.worth import BATCHES
+from tests.support.package_values import ADDED_EFFECTS
 
 AGREED = TALKS_QUANTITIES["agreed"]
 RUNS, TRIALS = 200, 400
@@ -51,7 +52,7 @@ def test_intervals_of_levels_and_differences_cover_the_truth_over_valuations(err
 
 @pytest.mark.slow
 def test_the_plausible_errors_are_as_large_as_the_differences_between_valuations():
-    setting = resolve_talks(settings={"talks.on_the_table": "deployment", "worth.runs": 400})
+    setting = resolve_talks(settings=ADDED_EFFECTS | {"talks.on_the_table": "deployment", "worth.runs": 400})
 
     def valuation(seed):
         random = np.random.default_rng(seed)

@@ -46,5 +46,4 @@ def test_an_agreed_cease_fire_has_a_parameter_set():
 @pytest.mark.parametrize("settings", [{"talks.parameter_sets": 0}, {"violator": "marginally"}])
 def test_precomputed_values_are_not_used_for_other_parameter_sets(settings):
     usual, other = (worth_of(resolve_talks(settings=each)) for each in ({}, settings))
-    entry = usual.codes[0], usual.times[0]
-    assert usual.key(*entry) != other.key(*entry)
+    assert next(usual.run_lists()).key != next(other.run_lists()).key

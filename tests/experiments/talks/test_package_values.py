@@ -22,6 +22,7 @@ from experiments.talks.earlier.additive_outcomes import MONITORS, Extrapolation,
 from experiments.talks.run_cache import COLUMNS, simulated
 from experiments.talks.setting import Setting, resolve_talks
 from experiments.talks.worth import Times, promised_mean
+from tests.support.package_values import ADDED_EFFECTS
 
 type Floats = NDArray[np.float64]
 
@@ -84,7 +85,7 @@ def hook(rng: np.random.Generator, size: int) -> Any:
 def setting_of(**settings: Any) -> Setting:
     given = {key.replace("__", "."): value for key, value in settings.items()}
     table = {"talks.on_the_table": "guarantee term", "table.guarantee": "observe-only|multi-tier"}
-    return resolve_talks(settings=table | given)
+    return resolve_talks(settings=ADDED_EFFECTS | table | given)
 
 
 @pytest.mark.slow

@@ -31,7 +31,7 @@ from experiments.talks.outcomes import admitted
 from experiments.talks.setting import resolve_talks
 from experiments.talks.study_cases import guarantees_of
 from experiments.talks.terms import ceasefire as ceasefire_of
-from tests.support.talks_tables import GIVES_WAY
+from tests.support.talks_tables import GIVES_WAY, ONE_WAR
 
 KM2 = 5500.0
 SMALL = {
@@ -91,9 +91,11 @@ def test_released_settings_about_the_guarantee_still_put_it_on_the_table(setting
 
 
 def test_the_control_has_no_guarantee_and_no_troops():
-    control = resolve_talks("observe-only", settings={"talks.given_framework": "collective-defence"})
+    control = resolve_talks(
+        "observe-only", settings=ONE_WAR | {"talks.given_framework": "collective-defence"}
+    )
     assert options(control, "guarantee") == {"observe-only"} and options(control, "deployment") == {"none"}
-    staked = resolve_talks("observe-only", settings={"stakes.guarantee.multi-tier.russia": -5.0})
+    staked = resolve_talks("observe-only", settings=ONE_WAR | {"stakes.guarantee.multi-tier.russia": -5.0})
     assert np.array_equal(gains(control), gains(staked))
 
 
@@ -119,7 +121,7 @@ def test_refusing_an_agreement_only_postpones_a_given_guarantee(party, name, gua
 
     def with_stake(value):
         settings = {f"stakes.guarantee.multi-tier.{name}": value, "forecast.years": years}
-        setting = resolve_talks(settings=GIVES_WAY | settings | {"talks.on_the_table": "line"})
+        setting = resolve_talks(settings=GIVES_WAY | ONE_WAR | settings | {"talks.on_the_table": "line"})
         return gains(setting, **{FEATURES[GUARDED]: guarded, FEATURES[RETURN]: returns})[:, party]
 
     def ending_at(t):
@@ -131,7 +133,7 @@ def test_refusing_an_agreement_only_postpones_a_given_guarantee(party, name, gua
 
 
 def test_russia_gains_more_from_the_same_package_if_it_cannot_prevent_the_guarantee():
-    table = GIVES_WAY | {"talks.on_the_table": "line"}
+    table = GIVES_WAY | ONE_WAR | {"talks.on_the_table": "line"}
     given = resolve_talks(settings=table)
     negotiated = resolve_talks(settings=table | {"table.guarantee": "multi-tier", "table.term": "15"})
     assert np.array_equal(given.space.codes, negotiated.space.codes)

@@ -6,6 +6,7 @@ from experiments.running.activity import listening
 from experiments.talks import run_cache
 from experiments.talks.earlier.added_effects import AddedEffects
 from experiments.talks.setting import resolve_talks
+from tests.support.package_values import ADDED_EFFECTS
 
 TWO_PACKAGES = {"talks.on_the_table": "guarantee", "table.guarantee": "observe-only|multi-tier"}
 
@@ -18,7 +19,7 @@ def test_a_valuation_after_a_failed_cease_fire_reports_every_batch_of_runs(calib
     monkeypatch.setattr(run_cache, "SETS_IN_MEMORY", 2)
     monkeypatch.setattr(run_cache, "FIXED_RUNS", 2)
     simulate = run_cache.simulated(seed=1, runs=3, threads=1, calibrated=calibrated)
-    worth = AddedEffects(resolve_talks(settings=TWO_PACKAGES), simulate)
+    worth = AddedEffects(resolve_talks(settings=ADDED_EFFECTS | TWO_PACKAGES), simulate)
     activities = []
     with listening(activities.append):
         worth.table(trust=0.5)

@@ -32,7 +32,8 @@ def record(outcomes, tmp_path, monkeypatch):
     monkeypatch.setattr(probe, "probe_outcomes", lambda: outcomes)
 
     def write(**changes):
-        model_record.record_file().write_text(json.dumps(stored | changes), "utf-8")
+        for version in (identity.SEMANTICS, identity.CEASEFIRE_SEMANTICS):
+            model_record.record_file(version).write_text(json.dumps(stored | changes), "utf-8")
         model_record._read.cache_clear()
 
     write.defaults = stored["defaults"]
