@@ -62,13 +62,15 @@ def test_a_package_that_the_most_likely_stakes_rule_out_can_be_signable(monkeypa
 
 @pytest.mark.slow
 def test_under_collective_defence_the_best_package_has_a_fair_chance():
-    """The most likely stakes allow no package, but half of the drawn ones do. The chance is about a quarter."""
-    result = best(settings={}, framework="collective-defence")
+    """In model version 15, the most likely stakes allow no package, but half of the drawn ones do."""
+    result = best(settings={"model_version": 15}, framework="collective-defence")
     assert result.search.qualifies and result.search.both_sign.value > 0.1
     assert "Both sides sign it in" in result.answer().results[0]
     assert PackageExhibit(result).finding.startswith("Both sides sign this package in")
     terms = {issue: option for issue, option in result.package.items() if issue != "guarantee"}
-    named = ceasefire.evaluate_package(terms, framework="collective-defence", runs=40, progress=False)
+    named = ceasefire.evaluate_package(
+        terms, framework="collective-defence", settings={"model_version": 15}, runs=40, progress=False
+    )
     assert named.acceptance == result.acceptance
     assert any("is reversed in" in note for note in named.answer().notes)
 

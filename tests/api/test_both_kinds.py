@@ -185,10 +185,12 @@ def test_a_what_if_of_talks_announces_the_valuations_of_both_stages_at_once(tmp_
         "compare",
         "--change",
         "reliability=0.37",
+        "--set",
+        "reliability=0.36",
         "--quantity",
         "agreed",
         *KINDS["talks"].options.split(),
     ]
     first, *later = command(*words, "--runs", "2", "--workers", "1").stderr.splitlines()
-    assert re.search(r"3 valuations of the packages .* then 8 negotiations", first), first
+    assert re.search(r"2 valuations of the packages .* then 8 negotiations", first), first
     assert not any("consists of" in line for line in later)

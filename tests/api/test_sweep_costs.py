@@ -48,14 +48,15 @@ def test_talks_announce_their_package_runs_and_use_the_given_workers(tmp_path, m
     class Simulating(Exception):
         pass
 
-    def stop(scenario, seed, replications, threads, calibrated):
+    def stop(scenario_of, seed, replications, threads):
         raise Simulating(threads)
 
-    monkeypatch.setattr("experiments.talks.run_cache.simulate_runs", stop)
+    monkeypatch.setattr("experiments.talks.run_cache.folder", lambda: tmp_path / "cache")
+    monkeypatch.setattr("experiments.talks.run_cache.simulate_each", stop)
     settings = {"worth.runs": 1000, "worth.seed": 987}
     for workers in (3, 1):  # the second call finds the first one's package values in memory
         with pytest.raises(Simulating, match=str(workers)):
-            ceasefire.sweep(STUDIES["talks"], settings=settings, workers=workers, out=tmp_path)
+            ceasefire.sweep(STUDIES["talks"], settings=settings, workers=workers, out=tmp_path / "talks")
         assert ",000 simulated cease-fires at this worth.runs" in capsys.readouterr().err
 
 

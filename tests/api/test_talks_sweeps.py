@@ -316,16 +316,16 @@ def test_the_whole_job_is_announced_without_the_valuations_that_are_cached(capsy
     monkeypatch.setattr(run_cache, "folder", lambda: tmp_path)
     monkeypatch.setattr(run_cache, "_MEMORY", {})
     small = {"talks.on_the_table": "deployment", "table.deployment": "none", "worth.runs": 2}
-    cases = [{"reliability": 0.1}, {"reliability": 0.9}, {"reliability": 0.9, "talks.pressure": 1}]
+    cases = [{"reliability": 0.11}, {"reliability": 0.91}, {"reliability": 0.91, "talks.pressure": 1}]
     settings = [resolve_talks(settings=small | case) for case in cases]
     value_packages(settings, 1200, threads=1)
-    said, simulated = capsys.readouterr().err.splitlines()[0], 2 * len([*tmp_path.rglob("*.npy")])
+    said, simulated = capsys.readouterr().err.splitlines()[0], 8 * len([*tmp_path.rglob("*.npy")])
     assert (
         f"2 valuations of the packages ({simulated} simulated" in said and "then 1,200 negotiations" in said
     )
     value_packages(settings, 1200, threads=1)
     announcement = capsys.readouterr().err
-    assert "valuation" not in announcement and "package values are simulated" in announcement
+    assert "valuation" not in announcement and "package values are partly precomputed" in announcement
 
 
 @pytest.mark.slow

@@ -103,7 +103,7 @@ def usual_rate(framework: str) -> str:
     """Return a sentence on how often talks agree under a guarantee; empty unless the published study has it."""
     if framework not in PUBLISHED:
         return ""
-    case = f"{PUBLISHED[framework]};firm;1"  # with the default red lines and effects of terms
+    case = f"{PUBLISHED[framework]};firm"
     with (ESTIMATES / "guarantees.csv").open(encoding="utf-8", newline="") as file:
         [row] = (row for row in csv.DictReader(file) if row["value"] == case)
     share, low, high = (format_percent(float(row[f"agreed{end}"])) for end in ENDS)

@@ -28,6 +28,8 @@ def arm(successes, terms):
             "ending": np.where(successes, "survived", "collapse"),
             "days_survived": np.where(successes, 365.0, 100.0),
             "agreed": successes,
+            "truces": successes * 1.0,
+            "war_ended": 0.0,
             **{issue: np.where(successes, option, "") for issue, option in deals.items()},
         }
     )

@@ -77,4 +77,4 @@ def test_a_red_line_does_not_stretch_the_axis_and_no_proposal_is_no_error():
 def test_the_command_writes_the_picture_beside_that_of_the_packages(tmp_path):
     done = ceasefire("talks", "--days", "200", "--out", "figures", cwd=tmp_path)
     assert done.exit_code == 0 and (tmp_path / "figures" / "space.png").is_file()
-    assert "refused in round 9" in (tmp_path / "figures" / "demands.svg").read_text("utf-8")
+    assert "refused in round 19" in (tmp_path / "figures" / "demands.svg").read_text("utf-8")

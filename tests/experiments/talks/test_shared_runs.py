@@ -7,11 +7,11 @@ import pytest
 
 from environment.engine.compiler.code_cache import READ_ONLY, VARIABLE
 from environment.frameworks.framework import Framework
-from environment.talks.parameters import WHOLE_DEALS
 from experiments.settings.scenario import resolve
 from experiments.talks import run_cache
 from experiments.talks.engine import worth_of
 from experiments.talks.setting import resolve_talks
+from tests.support.package_values import ADDED_EFFECTS
 
 RUNS = np.ones((6, 2))
 
@@ -79,7 +79,7 @@ def test_the_order_of_measures_and_states_changes_no_run(seed):
 @pytest.mark.slow
 @pytest.mark.parametrize("whole_deals", [0, 1])
 def test_another_order_uses_the_cached_and_the_precomputed_values(whole_deals):
-    settings = {WHOLE_DEALS: whole_deals}
+    settings = {} if whole_deals else ADDED_EFFECTS
     frameworks = (own_guarantee(), shuffled(own_guarantee(), 1))
     first, second = (worth_of(resolve_talks(each, settings=settings)).unvalued() for each in frameworks)
     assert first.keys() == second.keys() and first
