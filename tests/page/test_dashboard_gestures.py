@@ -176,7 +176,7 @@ def test_a_kept_stance_survives_reset_and_the_chosen_framework_has_its_words_and
 def test_both_views_show_the_second_attempt_and_its_deal_opens_the_cease_fire(page, server):
     run = replication_with("snapback", second_attempt_agrees)
     open_page(page, f"{server.address}page/#talks={run}")
-    page.get_by_label("Guarantee").select_option("snapback")
+    page.locator("#talks").get_by_label("Guarantee").select_option("snapback")
     page.wait_for_selector("#negotiation code:has-text('--framework snapback')")
     assert page.url.endswith(f"#talks={run}&guarantee=snapback")
     assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")

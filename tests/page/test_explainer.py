@@ -189,7 +189,7 @@ def test_both_sides_accept_a_proposal_only_when_the_talks_end_in_agreement(repli
     for proposal, side in product(found["proposals"], ("Russia", "Ukraine")):
         meets_demand = proposal[side] is not None and proposal[side] >= proposal[f"demand_{side}"]
         assert meets_demand == (side in proposal["accepted"])
-    published = pd.read_csv(ESTIMATES / "guarantees.csv").query("value == 'plan;firm;1'")
+    published = pd.read_csv(ESTIMATES / "guarantees.csv").query("value == 'plan;firm'")
     assert f"{published['agreed'].item():.0%} of first attempts" in found["usual"]
     _, note = found["notes"]
     assert "red lines rule out" in note and "talks.red_lines" not in note

@@ -151,8 +151,8 @@ def test_findings_and_figures_without_results_are_left_out():
     assert "numerical assumptions vary" in page()
     short, whole = (re.search(r"(?m)^> .*", each)[0] for each in (headline(*STUDIES), headline()))
     assert short == whole.replace(f" {invented_paper().text('quote-range')}", "") != whole
-    assert "signs in bad faith |" in re.sub(" +", " ", text)
-    assert "Partners take a week" not in text
+    assert "signs in bad faith |" in re.sub(" +", " ", page(*STUDIES))
+    assert "Partners take a week" not in page(*STUDIES)
     assert "![" not in page() and "](findings/parts.png)" in page(parts="findings/parts.png")
 
 

@@ -198,10 +198,12 @@ def test_the_passage_to_quote_names_its_case_and_its_conditions():
         ("timing-lead", "later-war.us-late-or-never.weight-0", -0.02),
         ("timing-signs", "later-war.versus.holds.weight-1.line-in-place", -0.02),
         ("terms-lead", "treaty.versus.holds.few", -0.1),
-        ("pressure-lead", "pressure-second-seed.firm-line.agreed.none.change", 0.1),
+        ("pressure-lead", "pressure-second-seed.firm-line.agreed.on-both-sides.change", -0.05),
+        ("pressure-lead", "pressure-ends.firm-none-final.agreed.on-both-sides.change", -0.05),
         ("arming-lead", "arming.break-even", -0.3),
-        ("guarantees-lead", "guarantees.flexible.lasting_agreement.plan.change", 0.1),
-        ("guarantees-land", "guarantees.firm.leaves_donetsk.snapback", -0.01),
+        ("guarantees-lead", "guarantees.bad-faith.lasting_agreement.plan.change", -0.05),
+        ("guarantees-lead", "guarantees.red-lines.agreed.snapback", 0.001),
+        ("guarantees-land", "guarantees.firm.agreed_line_current.snapback", 0.01),
     ],
 )
 def test_a_size_that_is_given_in_words_is_withdrawn_if_its_number_moves(paper, claim, name, shift):

@@ -252,7 +252,7 @@ def renew(folder: Path = DATA, runs: int = RUNS) -> None:
         aside = Path(made)
         write_json(aside / "answers.json", answers(runs, kept))
         write_stories(aside, STORED, with_reruns=False, runs=runs)
-        write_json(aside / "seat.json", stored_crisis(min(runs, CRISIS_RUNS)))
+        renew_crisis(aside, runs)
         files = {path.name: path.read_bytes() for path in aside.iterdir()}
         rescue_others(folder, folder, [*map(folder.joinpath, files), *folder.glob("run-*.json")])
         place_whole(folder, files, folder.absolute().parent, ".answers-")
@@ -264,9 +264,16 @@ def renew_texts(folder: Path = DATA) -> None:
     write_json(path, with_texts(json.loads(path.read_text("utf-8"))))
 
 
+def renew_crisis(folder: Path = DATA, runs: int = RUNS) -> None:
+    """Rewrite the stored crisis of *Take a seat*, which names the current version of the game."""
+    write_json(folder / "seat.json", stored_crisis(min(runs, CRISIS_RUNS)))
+
+
 if __name__ == "__main__":
     if sys.argv[1:] == ["texts"]:
         renew_texts()
+    elif sys.argv[1:] == ["crisis"]:
+        renew_crisis()
     else:
         from experiments.running.warmup import warm
 

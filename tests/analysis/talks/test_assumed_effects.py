@@ -118,7 +118,7 @@ def test_the_findings_name_the_assumed_effects_that_they_switch_off_and_no_other
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("model_version", [13, SEMANTICS])
+@pytest.mark.parametrize("model_version", [pytest.param(13, marks=pytest.mark.long), SEMANTICS])
 def test_the_survival_of_deals_names_the_assumed_effects_of_its_model_version(model_version, tmp_path):
     settings, quiet = {"model_version": model_version}, {"workers": 1, "progress": False, "figures": False}
     results = ceasefire.sweep(

@@ -215,7 +215,7 @@ def test_a_course_may_end_in_a_direct_war():
     assert len(found.truces) == 1 and outcomes["violence"] == pytest.approx(expected)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_side_that_loses_trust_refuses_further_talks():
     """Ukraine accepts a permanent cost only while it trusts the guarantee."""
     settings = DISTRUST | {
