@@ -16,7 +16,7 @@ QUANTITIES = {  # the words and keys of each quantity; the first that matches co
     "threshold": "^threshold",
     "gain_ukraine": "expected.gain",
     "leaves_donetsk": "leaves_donetsk|ukraine leaves",
-    "agreed_line_withdrawal": "agreed_line_withdrawal|cedes_donetsk|cession|ceded outright",
+    "agreed_line_withdrawal": "agreed_line_withdrawal|cedes_donetsk|ukraine cedes|cession|ceded outright",
     "agreed_line_zone": "agreed_line_zone|demilitarised",
     "agreed_line_current": "agreed_line_current|line of contact|contact line",
     "agreed_army_600": "600,000",
