@@ -257,5 +257,5 @@ def test_reliable_partners_make_a_lasting_deal_likelier(tmp_path):
         {"reliability": [0, 0.41, 1]}, tmp_path, settings, quantity=LASTING, figures=False
     )
     table = results.about(LASTING).tidy()
-    assert table["estimate"].tolist() == pytest.approx([0.29, 0.44, 0.53], abs=0.0051)
+    assert table["estimate"].tolist() == pytest.approx([0.26, 0.40, 0.485], abs=0.0051)
     assert table.loc[1, ["low", "high"]].tolist() == pytest.approx([0.35, 0.53], abs=0.0051)

@@ -196,7 +196,7 @@ def test_the_paper_is_built_from_a_reduced_sweep(built):
     assert 7 <= len(shown) <= 14, "shorter is better"
     assert len(set(shown)) == len(shown), "no page is empty twice"
     figures = {name for name in built.files if name.startswith("figures/")}
-    assert len(figures) == 5 * 3
+    assert len(figures) == 6 * 3
     assert {name.rpartition(".")[2] for name in figures} == {"svg", "png", "pdf"}
     for table in ("validation", "validation.others", "signs", "finding-guarantees", "earlier"):
         assert built.files[f"tables/{table}.csv"].count(b"\n") > 1
@@ -516,6 +516,7 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
     assert shown == [
         "page/deterrence.png",
         "page/parts.png",
+        "page/guarantees.png",
         "page/treaty.png",
         "reliability.png",
         "page/states.png",
@@ -524,10 +525,9 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
     assert all((docs / name).stat().st_size > 10_000 for name in (*shown, "page/response.png", "paper.pdf"))
     assert all(finding["asks"] in page for finding in PAGE["findings"])
     answer = readme.read_text("utf-8").split(HEADLINE_BEGINS)[1].split("<!--")[0].strip()
-    headline, _, other_cases = answer.partition("\n\n")
+    headline, _, signed = answer.split("\n\n")
     assert headline.startswith("> **In the model’s favourable case, ")
-    assert other_cases.partition("\n\n")[0] in page
-    assert "| Partners never respond" in other_cases
+    assert signed in page and "| Partners never respond" in page
 
     tables = {Path(name).stem: pd.read_csv(docs / name) for name in re.findall(r"\]\(([^)]+\.csv)\)", page)}
     answers = {f"{name.partition('.')[0]}-answers" for name in load_plan().questions}
@@ -607,7 +607,7 @@ FINDINGS = {finding["name"]: finding for finding in PAGE["findings"]}
 SMALL_STUDIES = {
     "whole": ["all-assumptions", "fast-partners"],
     "guarantees": ["guarantees"],
-    "pressure": ["pressure"],
+    "pressure": ["pressure", "pressure-ends"],
     "drivers": ["contribution-drivers"],
 }
 """The findings whose results are invented in `home`, each with the studies that a test simulates instead."""

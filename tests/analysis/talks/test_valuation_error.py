@@ -68,8 +68,8 @@ def test_the_plausible_errors_are_as_large_as_the_differences_between_valuations
 
 @pytest.mark.long
 def test_a_sweep_of_talks_has_wider_intervals_than_its_runs_alone_give(tmp_path):
-    """Without reliable partners, agreement differs by about six points between seeds of the package values."""
-    settings = {
+    """Without reliable partners, agreement differs by about six points between seeds of the added effects."""
+    settings = ADDED_EFFECTS | {
         "talks.on_the_table": "line deployment army reconstruction sanctions sequence",
         "talks.meetings": 1,
     }
