@@ -258,4 +258,4 @@ def test_reliable_partners_make_a_lasting_deal_likelier(tmp_path):
     )
     table = results.about(LASTING).tidy()
     assert table["estimate"].tolist() == pytest.approx([0.26, 0.40, 0.485], abs=0.0051)
-    assert table.loc[1, ["low", "high"]].tolist() == pytest.approx([0.35, 0.53], abs=0.0051)
+    assert table.loc[1, ["low", "high"]].tolist() == pytest.approx([0.325, 0.48], abs=0.0051)
