@@ -9,7 +9,7 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from agents.talks.preferences import PEACE, REFUSED, Floats, Preferences, admitted_by_europe, admitted_by_us
+from agents.talks.preferences import PEACE, REFUSED, Floats, admitted_by_europe, admitted_by_us
 from analysis.estimation.arms import YEAR, Arm
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference, level
@@ -74,7 +74,7 @@ class Packages:
         self.setting, self._seed, self._runs = setting, seed, runs
         self._table = table
         self._peace = table[UKRAINE][: setting.space.size, PEACE]
-        self.likely_gains = _gains(setting.preferences(table))
+        self.likely_gains = setting.preferences(table).gains()
         self._arms: dict[int, Arm] = {}
         self._levels: dict[tuple[int, str], Estimate] = {}
 
@@ -82,7 +82,7 @@ class Packages:
     def _replies(self) -> Replies:
         signed, consents = [], []
         for draw in CHOOSING_DRAWS:
-            gains = _gains(drawn_preferences(self.setting, self._seed, draw, self._table))
+            gains = drawn_preferences(self.setting, self._seed, draw, self._table).gains()
             signed.append(in_zone(self.setting, gains))
             consents.append(self._consents(gains))
         return Replies(np.array(signed), np.array(consents))
@@ -200,7 +200,3 @@ def with_fair_chance(signed: Bools) -> Bools:
     if signed.any(axis=1).mean() < HARDLY_ANY:
         return np.zeros(len(counts), np.bool_)
     return np.asarray(counts >= FAIR_SHARE * counts.max())
-
-
-def _gains(preferences: Preferences) -> Floats:
-    return preferences.gains()
